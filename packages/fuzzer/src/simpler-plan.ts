@@ -75,7 +75,8 @@ function renumber(fault: Fault, ids: ReadonlyMap<NodeId, NodeId>): Fault | undef
   const changed: Record<string, unknown> = { ...fault };
   for (const { name, type } of fieldsOf(fault)) {
     const value = changed[name];
-    if (value === undefined || !TARGET_FIELDS.includes(type)) continue;
+    // An empty list can mean all nodes, so it doesn't make the fault obsolete.
+    if (value === undefined || !TARGET_FIELDS.includes(type) || (Array.isArray(value) && value.length === 0)) continue;
     changed[name] = replaceIds(value, ids, type === 'pairs');
     if (changed[name] === undefined) return undefined;
   }

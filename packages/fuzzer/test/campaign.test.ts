@@ -269,7 +269,7 @@ describe('a campaign', () => {
     expect(result.nondeterministic.length).toBeGreaterThan(0);
     const { divergence, seed } = result.nondeterministic[0]!;
     expect(divergence.summary).toMatch(new RegExp(`^two runs of seed ${seed} diverge at event \\d+`));
-    expect(divergence.differences.length).toBeGreaterThan(0);
+    expect(divergence.differences!.length).toBeGreaterThan(0);
   });
 
   it('with `strict`, runs every seed twice, and finds nondeterminism without a violation', async () => {

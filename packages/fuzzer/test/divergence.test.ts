@@ -60,11 +60,10 @@ describe('the event trails of two runs', () => {
     expect(divergence).toMatchObject({
       eventIndex: 1,
       node: { name: 'n1', program: 'leaky' },
-      first: { kind: 'timer', type: 'Tick' },
-      firstCause: { index: 0, how: 'set it' },
+      first: { header: { kind: 'timer', type: 'Tick' }, cause: { index: 0, how: 'set it' } },
       stateBefore: { value: null, list: [] },
     });
-    expect(divergence.differences[0]).toMatchObject({ part: 'effects', path: '[0].data.value' });
+    expect(divergence.differences![0]).toMatchObject({ part: 'effects', path: '[0].data.value' });
     const delivery = first.events.find(({ header }) => header?.kind === 'message');
     expect(delivery?.cause).toMatchObject({ how: 'sent it', header: { kind: 'timer' } });
   });

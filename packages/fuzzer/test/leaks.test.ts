@@ -166,7 +166,7 @@ describe('`diagnose` finds the cause of', () => {
     const { dependence, divergence } = diagnose(findScenario(`leak/${leak}`), CATALOG, mismatch, {}, ['2', '1']);
     expect(dependence).toBe(dependsOn);
     expect(divergence.summary).toMatch(summary);
-    expect(divergence.differences[0]?.path).toBe(path);
+    expect(divergence.differences![0]?.path).toBe(path);
     expect(divergence.node).toMatchObject({ program: 'leaky' });
   });
 });

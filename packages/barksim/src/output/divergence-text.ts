@@ -1,15 +1,15 @@
 /** Describes the first event at which two runs of a seed differ. */
 import { inspect } from 'node:util';
 import { formatTraceLines, shortened, wrapped } from '@barksim/debugger';
-import type { Divergence, EventDifference } from '@barksim/fuzzer';
-import { formatMicros, type Cause, type TraceLine } from '@barksim/sim-core';
+import type { Divergence, DivergingEvent, EventDifference, EventInRun } from '@barksim/fuzzer';
+import { formatMicros, type Cause } from '@barksim/sim-core';
 import type { Terminal } from './terminal.ts';
 
 const USUAL_CAUSES =
   'The run depends on something other than the seed. The usual causes are a module-level variable ' +
   'that keeps its value between runs, a real clock, or real randomness.';
 
-function suspectsText(suspects: readonly string[]): string {
+function suspectsText(suspects: readonly string[] = []): string {
   return suspects.length === 0 ? '' : ['Look at:', ...suspects.map((suspect) => `  ${suspect}`)].join('\n');
 }
 
@@ -24,28 +24,31 @@ export function describeDivergence(
   const sections = [
     `${style.bad('Nondeterminism:')} ${divergence.summary}.`,
     suspectsText(divergence.suspects),
-    ...eventSections(divergence, { style, width, nodeNames: divergence.nodeNames }),
+    ...(hasDetails(divergence) ? eventSections(divergence, { style, width, nodeNames: divergence.nodeNames }) : []),
     wrapped(cause, width),
   ];
   return sections.filter((section) => section !== '').join('\n\n');
 }
 
-function eventSections(divergence: Divergence, options: TextOptions): string[] {
+function hasDetails(divergence: Divergence): divergence is Divergence & DivergingEvent {
+  return divergence.eventIndex !== undefined;
+}
+
+function eventSections(divergence: Divergence & DivergingEvent, options: TextOptions): string[] {
   const { style, width } = options;
   const { eventIndex, between, common, first, second, node, stateBefore, differences } = divergence;
-  if (eventIndex === undefined) return [];
   const section = (title: string, lines: readonly string[]): string =>
     lines.length === 0 ? '' : [style.strong(title), ...lines].join('\n');
   const state = node === undefined ? 'The states' : `The state of ${node.name} (${node.program})`;
   return [
     section('Last events before the runs diverge', formatTraceLines(common, options)),
     [
-      section(capital(between[0]), eventText(first, divergence.firstLines, divergence.firstCause, eventIndex, options)),
+      section(capital(between[0]), eventText(first, eventIndex, options)),
       section(
         capital(between[1]),
-        eventText(second, divergence.secondLines, divergence.secondCause, eventIndex, options),
+        eventText(second, eventIndex, options),
       ),
-      ...endingText(divergence),
+      ...endingText(first.ending, second.ending),
     ].join('\n'),
     section(
       `${state} before the event`,
@@ -59,15 +62,12 @@ function eventSections(divergence: Divergence, options: TextOptions): string[] {
 }
 
 function eventText(
-  header: TraceLine | undefined,
-  within: readonly TraceLine[],
-  cause: Cause | undefined,
-  index: number,
+{ header, effects, cause }: EventInRun,  index: number,
   options: TextOptions,
 ): string[] {
   if (header === undefined && index > 0) return ['  (the run has ended)'];
   const lines = header === undefined ? ['  start: all nodes boot'] : formatTraceLines([header], options);
-  lines.push(...formatTraceLines(within, options));
+  lines.push(...formatTraceLines(effects, options));
   if (cause !== undefined) lines.push(causeText(cause, options));
   return lines;
 }
@@ -78,8 +78,8 @@ function causeText({ index, atMicros, how, header }: Cause, options: TextOptions
   return `    ${options.style.faint(`${what} ${how}${shown === undefined ? '' : `:${shown}`}`)}`;
 }
 
-function endingText({ endings: [first, second] }: Divergence): string[] {
-  return first === second || first === 'unknown'
+function endingText(first: string, second: string): string[] {
+  return first === second
     ? []
     : [`  the first run ended with ${first}`, `  the second run ended with ${second}`];
 }

@@ -53,11 +53,10 @@ describe('a divergence', () => {
     between: ['one run', 'another'],
     eventIndex: 0,
     common: [],
-    firstLines: [],
-    secondLines: [],
+    first: { effects: [], ending: 'a pass' },
+    second: { effects: [], ending: 'a pass' },
     differences: [],
     suspects: [],
-    endings: ['a pass', 'a pass'],
     nodeNames: ['db'],
   };
   const textOf = (changes: object): string =>
@@ -81,9 +80,10 @@ describe('a divergence', () => {
       { part: 'messages', path: '', first: 'ping' },
       { part: 'random streams' },
     ];
-    const firstCause = { index: 2, atMicros: 20, how: 'set it', header: { ...timer, i: 2, atMicros: 20 } };
-    const event = { eventIndex: 3, first: timer, firstCause, node: { name: 'db', program: 'store' }, stateBefore: [1] };
-    expect(textOf({ ...event, differences, suspects: ['db.ts:4'], endings: ['a pass', 'an error'] }))
+    const cause = { index: 2, atMicros: 20, how: 'set it', header: { ...timer, i: 2, atMicros: 20 } };
+    const first = { header: timer, effects: [], cause, ending: 'a pass' };
+    const event = { eventIndex: 3, first, node: { name: 'db', program: 'store' }, stateBefore: [1] };
+    expect(textOf({ ...event, differences, suspects: ['db.ts:4'], second: { ending: 'an error' } }))
       .toMatchInlineSnapshot(`
       "Nondeterminism: two runs differ.
 

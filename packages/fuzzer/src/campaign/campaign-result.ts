@@ -1,7 +1,7 @@
 /** A campaign's result and verdict, accumulated from its batches. */
 import { NO_FAULTS, type Failure, type Gap, type Severity } from '@barksim/sim-core';
 import type { BrokenSeed } from '../seeds/broken-seed.ts';
-import type { UndecidedSeed } from '../seeds/run-batch.ts';
+import type { BatchResult, UndecidedSeed } from '../seeds/run-batch.ts';
 import { RunSum, type RunTotals } from '../seeds/run-totals.ts';
 import type { NondeterministicSeed } from '../verify/verifier.ts';
 
@@ -95,7 +95,7 @@ export class CampaignTotals extends RunSum {
   readonly nondeterministic: NondeterministicSeed[] = [];
 
   /** Adds the results of a batch or a shard to the totals. */
-  override add(part: RunTotals & Pick<CampaignResult, 'undecided' | 'gaps' | 'broken'>): void {
+  override add(part: RunTotals & Pick<CampaignResult, 'undecided' | 'gaps'> & Pick<BatchResult, 'broken'>): void {
     super.add(part);
     this.undecided.push(...part.undecided);
     this.gaps.push(...part.gaps);

@@ -18,13 +18,12 @@ import {
   type NamedGroup,
   type Scenario,
 } from '@barksim/sim-core';
-import { divergenceWithoutDetails } from '../divergence/compare-trails.ts';
 import { findDivergence } from '../divergence/find-divergence.ts';
 import { rejectBrokenSeed } from '../seeds/broken-seed.ts';
 import type { ColdRun } from '../seeds/cold-run.ts';
 import { examineFailure } from '../seeds/examine-failure.ts';
 import { withCampaignGaps } from './campaign-gaps.ts';
-import { InlineRunner, PoolRunner, runLanes, type BatchRunner, type WorkerOptions } from '../seeds/batch-runner.ts';
+import { inlineRunner, PoolRunner, runLanes, type BatchRunner, type WorkerOptions } from '../seeds/batch-runner.ts';
 import { bails, type BatchResult, type BatchTask, type ViolatingSeed } from '../seeds/run-batch.ts';
 import {
   bySeed,
@@ -145,10 +144,7 @@ class Campaign {
   readonly #namedGroups: Record<NamedGroup['turn'], NamedGroup['seeds'][]> = { before: [], after: [], deferred: [] };
   /** Number of named seeds (fixed test cases) that run after the numbered ones. */
   #laterCount = 0;
-  #namedCount = 0;
-  #namedRun = 0;
-  #stage: CampaignProgress['stage'] = 'numbered';
-  #stageStartMillis = 0;
+  #current = { stage: 'numbered' as CampaignProgress['stage'], namedRun: 0, namedCount: 0, startMillis: 0 };
   #nextNamed = 0;
   #nextSeed = 0;
   #nextBatch = 0;
@@ -162,7 +158,7 @@ class Campaign {
     const { scenario, runner, workers, seedLimitMillis } = options;
     const run = seedLimitMillis === undefined ? undefined : runSeedWithin(seedLimitMillis, describeTrace);
     this.#ownPool = runner === undefined ? workers && new PoolRunner(workers, !hasCostlyRuns(scenario)) : undefined;
-    this.#runner = runner ?? this.#ownPool ?? new InlineRunner(scenario, run);
+    this.#runner = runner ?? this.#ownPool ?? inlineRunner(scenario, run);
     this.#verifier = options.verify && new Verifier(scenario, options.seeds, options.run ?? {}, options.verify);
   }
 
@@ -191,7 +187,7 @@ class Campaign {
     else if (hasCostlyRuns(scenario)) await this.#runNextBatch();
     // Named seeds bring their own plans, so skip them if the options would change the run.
     if (this.#endedBy === undefined && (bug ?? plan ?? untilMicros) === undefined) await this.#listNamed();
-    if (this.#endedBy === undefined && hasCostlyRuns(scenario) && this.#stage !== 'named') this.#enter('numbered');
+    if (this.#endedBy === undefined && hasCostlyRuns(scenario) && this.#current.stage !== 'named') this.#enter('numbered');
   }
 
   async #listNamed(): Promise<void> {
@@ -211,10 +207,7 @@ class Campaign {
   }
 
   #enter(stage: CampaignProgress['stage'], namedCount = 0): void {
-    this.#stage = stage;
-    this.#namedCount = namedCount;
-    this.#namedRun = 0;
-    this.#stageStartMillis = this.#wallMillis();
+    this.#current = { stage, namedRun: 0, namedCount, startMillis: this.#wallMillis() };
     this.#reportProgress();
   }
 
@@ -308,21 +301,18 @@ class Campaign {
   }
 
   #addFinished(): void {
-    for (;;) {
-      const batch = this.#waiting.get(this.#nextToAdd);
-      if (batch === undefined) return;
-      this.#waiting.delete(this.#nextToAdd++);
-      this.#add(batch);
-    }
+    while (this.#waiting.has(this.#nextToAdd)) this.#addNext();
   }
 
   /** After an interruption, adds the finished batches even if earlier ones are missing. */
   #addRemaining(): void {
-    if (this.#endedBy !== 'interrupted') return;
-    for (const position of [...this.#waiting.keys()].sort((left, right) => left - right)) {
-      this.#add(this.#waiting.get(position) as BatchResult);
-    }
-    this.#waiting.clear();
+    while (this.#endedBy === 'interrupted' && this.#waiting.size > 0) this.#addNext();
+  }
+
+  #addNext(): void {
+    const batch = this.#waiting.get(this.#nextToAdd);
+    this.#waiting.delete(this.#nextToAdd++);
+    if (batch !== undefined) this.#add(batch);
   }
 
   #add(batch: BatchResult): void {
@@ -330,7 +320,7 @@ class Campaign {
     if (this.#endedBy === 'bail' || this.#endedBy === 'broken') return;
     if (bails(this.#options.bail, batch)) this.#isCanceled[0] = 1;
     this.#totals.add(batch);
-    this.#namedRun += batch.namedRun;
+    this.#current.namedRun += batch.namedRun;
     // Report progress first, because rerunning failing seeds can take a while.
     if (batch.failing.length > 0) this.#reportProgress(batch.failing);
     for (const [seed, fingerprint] of batch.verified) this.#verified.set(seed, fingerprint);
@@ -341,7 +331,7 @@ class Campaign {
     else if (bails(this.#options.bail, batch)) this.#endedBy = 'bail';
     const endsNumbered = batch.seedsRun > 0 && this.#totals.seedsRun === this.#options.seeds.count;
     if (endsNumbered && this.#laterCount > 0) this.#enter('named', this.#laterCount);
-    else if (this.#stage === 'named' && this.#namedRun === this.#namedCount) this.#enter('numbered');
+    else if (this.#current.stage === 'named' && this.#current.namedRun === this.#current.namedCount) this.#enter('numbered');
     else this.#reportProgress();
   }
 
@@ -349,15 +339,9 @@ class Campaign {
     const { seedsRun, failures } = this.#totals;
     const wallMillis = this.#wallMillis();
     const failed = countFailedSeeds([...failures, ...unexamined]);
-    this.#options.onProgress?.({
-      stage: this.#stage,
-      stageMillis: this.#nextBatch === 0 ? 0 : wallMillis - this.#stageStartMillis,
-      namedRun: this.#namedRun,
-      namedCount: this.#namedCount,
-      seedsRun,
-      failures: failed,
-      wallMillis,
-    });
+    const { startMillis, ...current } = this.#current;
+    const stageMillis = this.#nextBatch === 0 ? 0 : wallMillis - startMillis;
+    this.#options.onProgress?.({ ...current, stageMillis, seedsRun, failures: failed, wallMillis });
   }
 
   #addFailure(failing: ViolatingSeed): void {
@@ -398,8 +382,8 @@ class Campaign {
    */
   #addColdMismatch(summary: string): void {
     if (this.#hasMismatch(NO_FAULTS)) return;
-    const runs = { seed: NO_FAULTS, between: ['a cold run', 'a warm run'], nodeNames: [] } as const;
-    this.#totals.nondeterministic.push({ seed: NO_FAULTS, divergence: divergenceWithoutDetails(summary, runs) });
+    const divergence = { summary, between: ['a cold run', 'a warm run'] } as const;
+    this.#totals.nondeterministic.push({ seed: NO_FAULTS, divergence });
   }
 
   #hasMismatch(seed: string): boolean {

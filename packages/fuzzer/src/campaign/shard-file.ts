@@ -30,7 +30,7 @@ import { describeFileError } from '../failure/file-errors.ts';
 import { InputFileError, readVersionedFile, writeWithDirectory, type FileFormat } from '../failure/versioned-file.ts';
 import type { SeedOptions } from '../seed-options.ts';
 import { seedsAt, type SeedSequence, type Shard } from '../seeds/seed-sequence.ts';
-import { runStoppable } from '../seeds/stoppable.ts';
+import { runOrTimeOut } from '../seeds/stoppable.ts';
 import { DEPENDENCE_IN_WORDS } from '../verify/diagnose.ts';
 import { CAMPAIGN_ENDS, keyOfFailure, type CampaignFailure, type CampaignResult } from './campaign-result.ts';
 
@@ -62,8 +62,7 @@ export function identifyCampaign(scenario: Scenario, seeds: SeedSequence, option
   const last = seeds.count === undefined ? '' : seedsAt(seeds, seeds.count - 1, 1)[0];
   let firstFingerprint: string | null = null;
   try {
-    const run = runStoppable(() => runSeed(scenario, first, options), MAX_SEED_MILLIS);
-    if (run.end === 'done') firstFingerprint = run.result.fingerprint;
+    firstFingerprint = runOrTimeOut(() => runSeed(scenario, first, options), MAX_SEED_MILLIS).fingerprint;
   } catch {
     // Ignore the error here, because the campaign will report it.
   }

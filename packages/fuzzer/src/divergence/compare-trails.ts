@@ -8,35 +8,41 @@ export interface EventDifference extends ValueDifference {
   readonly part: DifferentPart;
 }
 
-export interface Divergence {
+/** How two runs of a seed differ. The details are missing if the first event that differs could not be recorded. */
+export interface Divergence extends Partial<DivergingEvent> {
   /** A one-sentence description of the divergence. */
   readonly summary: string;
   /** Labels for the two runs, such as `a direct run` and `the same run through Immer`. */
   readonly between: readonly [first: string, second: string];
-  /** Index of the first event that differs. 0 is the start of the run. Undefined if the event could not be recorded. */
-  readonly eventIndex: number | undefined;
+}
+
+export interface DivergingEvent {
+  /** Index of the first event that differs. 0 is the start of the run. */
+  readonly eventIndex: number;
   /** The last few events before the runs diverged. */
   readonly common: readonly TraceLine[];
-  /** The diverging event as it happened in each run. Undefined if that run had already ended. */
-  readonly first: TraceLine | undefined;
-  readonly second: TraceLine | undefined;
-  /** The diverging event's effects in each run. */
-  readonly firstLines: readonly TraceLine[];
-  readonly secondLines: readonly TraceLine[];
+  readonly first: EventInRun;
+  readonly second: EventInRun;
   /** The node that handled the diverging event, and the kind of program it runs. */
   readonly node: { readonly name: string; readonly program: string } | undefined;
-  /** The earlier event that caused the diverging one in each run, by sending its message or setting its timer. */
-  readonly firstCause: Cause | undefined;
-  readonly secondCause: Cause | undefined;
   /** The node's state in the first run, just before the diverging event. */
   readonly stateBefore: unknown;
   readonly differences: readonly EventDifference[];
   /** Locations in process code that might be nondeterministic, each with an explanation. */
   readonly suspects: readonly string[];
-  /** How the runs ended. */
-  readonly endings: readonly [first: string, second: string];
   /** Node names, indexed by node id. */
   readonly nodeNames: readonly string[];
+}
+
+/** The diverging event as it happened in one run. */
+export interface EventInRun {
+  /** Undefined at the start of the run, or if the run had already ended. */
+  readonly header: TraceLine | undefined;
+  readonly effects: readonly TraceLine[];
+  /** The earlier event that sent this one's message or set its timer. */
+  readonly cause: Cause | undefined;
+  /** How the run ended. */
+  readonly ending: string;
 }
 
 const MAX_DIFFERENCES = 12;
@@ -69,41 +75,18 @@ export function compareTrails(first: EventTrail, second: EventTrail, at: number,
     between: runs.between,
     eventIndex: at,
     common,
-    first: left?.header && plainLine(left.header),
-    second: right?.header && plainLine(right.header),
-    firstLines: (left?.lines ?? []).map(plainLine),
-    secondLines: (right?.lines ?? []).map(plainLine),
+    first: eventInRun(first, left),
+    second: eventInRun(second, right),
     node: node === undefined ? undefined : { name: node, program: (left?.program ?? right?.program) as string },
-    firstCause: left?.cause,
-    secondCause: right?.cause,
     stateBefore: at === 0 ? undefined : toPlainJson((left ?? right)?.before),
     differences: left === undefined || right === undefined ? [] : differencesOfEvents(left, right),
     suspects: [...new Set([...first.suspects, ...second.suspects])],
-    endings: [first.ending, second.ending],
     nodeNames: runs.nodeNames,
   };
 }
 
-/** Creates a divergence with only a summary, for when the diverging event couldn't be recorded. */
-export function divergenceWithoutDetails(summary: string, runs: ComparedRuns): Divergence {
-  return {
-    summary,
-    between: runs.between,
-    eventIndex: undefined,
-    common: [],
-    first: undefined,
-    second: undefined,
-    firstLines: [],
-    secondLines: [],
-    node: undefined,
-    firstCause: undefined,
-    secondCause: undefined,
-    stateBefore: undefined,
-    differences: [],
-    suspects: [],
-    endings: ['unknown', 'unknown'],
-    nodeNames: runs.nodeNames,
-  };
+function eventInRun({ ending }: EventTrail, { header, lines = [], cause }: Partial<TrailEvent> = {}): EventInRun {
+  return { header: header && plainLine(header), effects: lines.map(plainLine), cause, ending };
 }
 
 function differencesOfEvents(left: TrailEvent, right: TrailEvent): EventDifference[] {

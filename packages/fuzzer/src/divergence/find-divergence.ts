@@ -8,13 +8,7 @@ import {
   type Scenario,
 } from '@barksim/sim-core';
 import { WorldSource } from '@barksim/sim-core/internal';
-import {
-  compareTrails,
-  firstDifference,
-  divergenceWithoutDetails,
-  type ComparedRuns,
-  type Divergence,
-} from './compare-trails.ts';
+import { compareTrails, firstDifference, type ComparedRuns, type Divergence } from './compare-trails.ts';
 
 export type DivergenceOptions = Pick<RunOptions, 'plan' | 'bug' | 'untilMicros' | 'maxEvents' | 'strict' | 'handlers'>;
 
@@ -38,10 +32,10 @@ const PAIRS_FOR_KNOWN_MISMATCH = 8;
 export function findDivergence(scenario: Scenario, seed: string, options: DivergenceOptions): Divergence {
   const again = (window?: EventWindow): EventTrail => recordTrail(scenario, seed, options, window);
   const runs = comparedRuns(scenario, seed, options, ['one run', 'the other']);
-  const none =
+  const summary =
     `seed ${seed} gave different fingerprints, but ${2 * PAIRS_FOR_KNOWN_MISMATCH} traced runs matched: ` +
     'either the mismatch is rare, or only the first run leaves state behind';
-  return divergenceOf([again, again], runs, PAIRS_FOR_KNOWN_MISMATCH) ?? divergenceWithoutDetails(none, runs);
+  return divergenceOf([again, again], runs, PAIRS_FOR_KNOWN_MISMATCH) ?? { summary, between: runs.between };
 }
 
 export function comparedRuns(
@@ -66,23 +60,13 @@ export function divergenceOf([first, second]: TrailPair, runs: ComparedRuns, pai
   for (let pair = 0; pair < pairs && at === undefined; pair += 1) at = firstDifference(first(), second());
   if (at === undefined) return undefined;
   for (let attempt = 0; attempt < MAX_ATTEMPTS + pairs - 1; attempt += 1) {
-    const window = windowAround(at);
+    const window: EventWindow = { from: Math.max(0, at - COMMON_EVENTS), to: at + COMMON_EVENTS };
     const left = first(window);
     const right = second(window);
     const next = firstDifference(left, right);
-    if (next !== undefined && isWithin(window, next)) return compareTrails(left, right, next, runs);
+    if (next !== undefined && Math.abs(next - at) <= COMMON_EVENTS) return compareTrails(left, right, next, runs);
     at = next ?? at;
   }
-  return divergenceWithoutDetails(
-    `two runs of seed ${runs.seed} diverge near event ${at}, but not consistently enough to show the details`,
-    runs,
-  );
-}
-
-function windowAround(at: number): EventWindow {
-  return { from: Math.max(0, at - COMMON_EVENTS), to: at + COMMON_EVENTS };
-}
-
-function isWithin({ from, to }: EventWindow, at: number): boolean {
-  return at >= from && at <= to;
+  const summary = `two runs of seed ${runs.seed} diverge near event ${at}, but too irregularly to show the details`;
+  return { summary, between: runs.between };
 }

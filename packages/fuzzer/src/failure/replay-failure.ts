@@ -133,11 +133,10 @@ function tryRecordings(scenario: Scenario, failure: Failure): { usable: Failure;
   try {
     const earlier = runSeed(scenario, failure.seed, replayOptions(failure));
     if (earlier.hasLeftRecordings !== true) return { usable: failure, earlier };
-    return { usable: { ...failure, plan: withoutServerRecordings(failure.plan) } };
   } catch (error) {
     if (!(error instanceof StaleRecordingError)) return { usable: failure };
-    return { usable: { ...failure, plan: withoutServerRecordings(failure.plan) } };
   }
+  return { usable: { ...failure, plan: withoutServerRecordings(failure.plan) } };
 }
 
 function outcomeOf(scenario: Scenario, failure: Failure, report: RunReport): ReplayOutcome {

@@ -17,8 +17,8 @@ import {
 } from '@barksim/sim-core';
 import { BranchingSearch, branchOptions, hasHarm } from '../branching/branching-search.ts';
 import { describeError } from '../seeds/broken-seed.ts';
-import { runStoppable } from '../seeds/stoppable.ts';
-import { readOwnTime, SEED_LIMIT_MILLIS, SeedTimeoutError } from '../seeds/time-limit.ts';
+import { runOrTimeOut } from '../seeds/stoppable.ts';
+import { readOwnTime, SEED_LIMIT_MILLIS } from '../seeds/time-limit.ts';
 import { asDrawn } from '../shrink/simpler-triggers.ts';
 
 export interface HarmSearchOptions {
@@ -76,11 +76,8 @@ export async function searchHarm(
   const { bug } = failure.options;
   const untilMicros = failure.failingSeed?.untilMicros;
   const options = { onlyHarm: true, ...(bug !== null && { bug }), ...(untilMicros !== undefined && { untilMicros }) };
-  function run(seed: string, more: RunOptions): RunReport {
-    const ended = runStoppable(() => runSeed(scenario, seed, branchOptions(options, more)), seedLimitMillis);
-    if (ended.end !== 'done') throw new SeedTimeoutError(ended.message);
-    return ended.result;
-  }
+  const run = (seed: string, more: RunOptions): RunReport =>
+    runOrTimeOut(() => runSeed(scenario, seed, branchOptions(options, more)), seedLimitMillis);
   // Restore the triggers and rounds, so that they keep firing after the rule is broken.
   const continueRun = ({ seed, plan }: Failure): Promise<RunReport> =>
     callFromEventLoop(() => run(seed, { plan: withoutServerRecordings(asDrawn(plan) ?? plan) }));

@@ -11,7 +11,8 @@ import {
   type Scenario,
 } from '@barksim/sim-core';
 
-type RunAgain = Parameters<RunObligations>[1];
+/** Reruns the same seed with additional options. */
+export type RunAgain = Parameters<RunObligations>[1];
 
 /** Reports state fields that a check's condition reads but no node ever defines, which usually means a typo. */
 export function fieldsOfStates({ readsStates }: Scenario, { plan }: RunReport, runAgain: RunAgain): Obligation[] {

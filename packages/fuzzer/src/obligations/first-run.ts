@@ -12,15 +12,12 @@ import {
   type TraceLine,
 } from '@barksim/sim-core';
 import { completeRuns } from './checks.ts';
-import { fieldsOfStates } from './extra-runs.ts';
+import { fieldsOfStates, type RunAgain } from './extra-runs.ts';
 import { findUnmet, gapOf } from './gaps.ts';
 import { anyOperationSucceeds } from './operations.ts';
 
 /** Number of output lines to show per node. */
 const OUTPUT_LINES = 5;
-
-/** Reruns the same seed with additional options. */
-type RunAgain = Parameters<RunObligations>[1];
 
 /** Lists the things that a passing run failed to test. May call `run` to compare it with the fault-free seed. */
 export function findRunGaps(

@@ -1,4 +1,6 @@
 /** Runs batches of seeds, in this thread or in worker threads. Both give the same results. */
+import { once } from 'node:events';
+import { setTimeout } from 'node:timers/promises';
 import { Tinypool } from 'tinypool';
 import { callFromEventLoop, type Scenario } from '@barksim/sim-core';
 import type { BrokenSeed } from './broken-seed.ts';
@@ -39,32 +41,14 @@ export async function runLanes(
   return signal === undefined ? lanes : Promise.race([lanes, graceAfter(signal)]);
 }
 
-function graceAfter(signal: AbortSignal): Promise<false> {
-  return new Promise((resolve) => {
-    const begin = (): void => {
-      setTimeout(() => resolve(false), GRACE_MILLIS).unref();
-    };
-    if (signal.aborted) begin();
-    else signal.addEventListener('abort', begin, { once: true });
-  });
+async function graceAfter(signal: AbortSignal): Promise<false> {
+  if (!signal.aborted) await once(signal, 'abort');
+  return setTimeout(GRACE_MILLIS, false, { ref: false });
 }
 
-/** Runs batches in this thread. Runs are synchronous, so they block the process during a batch. */
-export class InlineRunner implements BatchRunner {
-  readonly concurrency = 1;
-  readonly #scenario: Scenario;
-  readonly #run: RunInBatch | undefined;
-
-  /** Pass `run` to replace `runSeed`, for example to add a time limit. */
-  constructor(scenario: Scenario, run?: RunInBatch) {
-    this.#run = run;
-    this.#scenario = scenario;
-  }
-
-  run(task: BatchTask): Promise<BatchResult> {
-    // Signal handlers and timers run between batches.
-    return callFromEventLoop(() => runBatch(this.#scenario, task, this.#run));
-  }
+/** Runs batches in this thread, so signal handlers and timers only run between them. `run` replaces `runSeed`. */
+export function inlineRunner(scenario: Scenario, run?: RunInBatch): BatchRunner {
+  return { concurrency: 1, run: (task) => callFromEventLoop(() => runBatch(scenario, task, run)) };
 }
 
 export interface WorkerOptions {

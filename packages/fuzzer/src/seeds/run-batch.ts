@@ -85,26 +85,30 @@ export interface UndecidedSeed {
   readonly reasons: readonly string[];
 }
 
-export interface BatchResult extends RunTotals {
-  readonly namedRun: number;
+/** The results that a batch collects as it runs its seeds, besides the totals. */
+interface Findings {
+  namedRun: number;
   /** The scenario's named seeds (fixed test cases), if the task set `listsNamed`. */
-  readonly namedGroups?: NamedGroup[] | undefined;
+  namedGroups?: NamedGroup[];
   /** The parts of the scenario that the `no-faults` seed showed to be untested. */
-  readonly gaps: readonly Gap[];
-  readonly failing: readonly ViolatingSeed[];
-  readonly undecided: readonly UndecidedSeed[];
+  gaps: readonly Gap[];
+  failing: ViolatingSeed[];
+  undecided: UndecidedSeed[];
   /** Seeds whose two strict runs differ. */
-  readonly nondeterministic: readonly string[];
+  nondeterministic: string[];
+  /** A summary of the campaign's first run. Set if the batch included the `no-faults` seed. */
+  coldRun?: ColdRun;
+  /** The result of repeating the campaign's first run, if this batch repeated it. */
+  warmRun?: { readonly mismatch: string | undefined };
+  /** The seed that couldn't run, if any. It ends both the batch and the campaign. */
+  broken?: BrokenSeed | undefined;
+}
+
+export interface BatchResult extends RunTotals, Readonly<Findings> {
   /** The results of the scenario's profiling run, unless the task already included them. */
   readonly profile?: Profile | undefined;
-  /** A summary of the campaign's first run. Set if the batch included the `no-faults` seed. */
-  readonly coldRun?: ColdRun | undefined;
-  /** The result of repeating the campaign's first run, if this batch repeated it. */
-  readonly warmRun?: { readonly mismatch: string | undefined } | undefined;
   /** The seeds from `BatchTask.throughImmer` that were checked for determinism, with their fingerprints. */
   readonly verified: readonly (readonly [seed: string, fingerprint: string])[];
-  /** The seed that couldn't run, if any. It ends both the batch and the campaign. */
-  readonly broken: BrokenSeed | undefined;
   readonly wallMillis: number;
 }
 
@@ -147,17 +151,9 @@ class Batch {
   readonly #runInBatch: RunInBatch;
   readonly #thread: Required<ThreadOptions>;
   readonly #sum: RunSum;
-  readonly #failing: ViolatingSeed[] = [];
-  readonly #undecided: UndecidedSeed[] = [];
-  readonly #nondeterministic: string[] = [];
+  readonly #findings: Findings = { namedRun: 0, gaps: [], failing: [], undecided: [], nondeterministic: [] };
   /** The seeds that finished. Only tracked if they will be rerun to check determinism. */
   readonly #finished = new Map<string, BatchSeed & { readonly fingerprint: string }>();
-  #broken: BrokenSeed | undefined;
-  #coldRun: BatchResult['coldRun'];
-  #warmRun: BatchResult['warmRun'];
-  #gaps: readonly Gap[] = [];
-  #namedGroups: BatchResult['namedGroups'];
-  #namedRun = 0;
 
   constructor(scenario: Scenario, task: Task, run: RunInBatch, thread: ThreadOptions) {
     const { limit = (_position, work) => work(), sharesProfile = false } = thread;
@@ -174,22 +170,14 @@ class Batch {
     for (const [position, seed] of seeds.entries()) {
       if (this.#isCanceled) break;
       this.#attempt(seed, position);
-      if (this.#broken !== undefined || this.#bails()) break;
+      if (this.#findings.broken !== undefined || bails(this.#task.bail, this.#findings)) break;
     }
     const verified = this.#verify();
     return {
       ...this.#sum.totals(),
-      namedRun: this.#namedRun,
-      namedGroups: this.#namedGroups,
-      gaps: this.#gaps,
-      failing: this.#failing,
-      undecided: this.#undecided,
-      nondeterministic: this.#nondeterministic,
+      ...this.#findings,
       profile: profile === undefined ? this.#scenario.learning?.profile : undefined,
-      coldRun: this.#coldRun,
-      warmRun: this.#warmRun,
       verified,
-      broken: this.#broken,
       wallMillis: performance.now() - startedAt,
     };
   }
@@ -199,20 +187,16 @@ class Batch {
     const named = options.plan === undefined ? this.#scenario.extension?.namedSeeds : undefined;
     const run: RunPlan = (scenario, plan) => this.#runInBatch(scenario, seed, { plan }, position);
     try {
-      if (listsNamed) return void (this.#namedGroups = named!.list(this.#scenario, run));
+      if (listsNamed) return void (this.#findings.namedGroups = named!.list(this.#scenario, run));
       const found = named?.search(this.#scenario, seed, run);
       this.#add({ seed, position, ...(found && { plan: found.plan }) }, found);
     } catch (error) {
-      this.#broken = brokenSeed(seed, error);
+      this.#findings.broken = brokenSeed(seed, error);
     }
   }
 
   get #isCanceled(): boolean {
     return this.#task.isCanceled?.[0] === 1;
-  }
-
-  #bails(): boolean {
-    return bails(this.#task.bail, { failing: this.#failing, nondeterministic: this.#nondeterministic });
   }
 
   #run({ seed, position, plan }: BatchSeed, options: RunOptions): RunReport {
@@ -229,26 +213,26 @@ class Batch {
       found?.verdict === 'pass' && Object.keys(given).length === 0 ? found : this.#run(each, given);
     const runs = runChecked(this.#scenario, run, chosen, strictEvents);
     const { report, judged, isMismatch } = runs;
-    if (seed === NO_FAULTS) this.#coldRun = coldRunOf(this.#scenario, report);
+    if (seed === NO_FAULTS) this.#findings.coldRun = coldRunOf(this.#scenario, report);
     if (judged.verdict !== 'violation') {
       if (strictEvents > 0 || throughImmer !== undefined) this.#repeatColdRun(position);
       if (seed === NO_FAULTS) this.#examineFirstRun(each, runs);
     }
-    if (isMismatch) this.#nondeterministic.push(seed);
+    if (isMismatch) this.#findings.nondeterministic.push(seed);
     if (throughImmer !== undefined) this.#finished.set(seed, { ...each, fingerprint: report.fingerprint });
-    if (found !== undefined) this.#namedRun += 1;
+    if (found !== undefined) this.#findings.namedRun += 1;
     this.#sum.addRun(report, found !== undefined);
-    this.#failing.push(...violationsOf(this.#scenario, judged, options));
+    this.#findings.failing.push(...violationsOf(this.#scenario, judged, options));
     if (judged.violations.length > 0) return;
     const reasons = [...report.inconclusive];
     try {
       const branch = this.#searchHarm(each, report, reasons);
       if (branch !== undefined)
-        return void this.#failing.push(...violationsOf(this.#scenario, branch, { plan: branch.plan }));
+        return void this.#findings.failing.push(...violationsOf(this.#scenario, branch, { plan: branch.plan }));
     } catch (error) {
       reasons.push(`a variation of this run could not continue past a violated invariant: ${describeError(error)}`);
     }
-    if (reasons.length > 0) this.#undecided.push({ seed, reasons });
+    if (reasons.length > 0) this.#findings.undecided.push({ seed, reasons });
   }
 
   /**
@@ -272,25 +256,25 @@ class Batch {
 
   #repeatColdRun(position: number): void {
     const { sample: { coldRun } = {}, options } = this.#task;
-    if (coldRun === undefined || this.#warmRun !== undefined) return;
+    if (coldRun === undefined || this.#findings.warmRun !== undefined) return;
     const runAgain = (): RunReport => this.#run({ seed: NO_FAULTS, position }, options);
     const mismatch = this.#thread.limit(position, () => findColdMismatch(this.#scenario, coldRun, runAgain));
-    this.#warmRun = { mismatch };
-    if (mismatch !== undefined) this.#nondeterministic.push(NO_FAULTS);
+    this.#findings.warmRun = { mismatch };
+    if (mismatch !== undefined) this.#findings.nondeterministic.push(NO_FAULTS);
   }
 
   #examineFirstRun(first: BatchSeed, { report, isMismatch }: RunsOfSeed): void {
     const scenario = this.#scenario;
     const { options } = this.#task;
     const runAgain = (more: RunOptions): RunReport => this.#run(first, { ...options, ...more });
-    if (!isMismatch) this.#gaps = findGapsWithoutFaults(scenario, report, runAgain);
-    if (!isMismatch && this.#gaps.length === 0) {
+    if (!isMismatch) this.#findings.gaps = findGapsWithoutFaults(scenario, report, runAgain);
+    if (!isMismatch && this.#findings.gaps.length === 0) {
       const { remarks, gaps } = judgeBlindChecks(scenario, report, runAgain);
-      this.#gaps = gaps;
+      this.#findings.gaps = gaps;
       for (const remark of remarks) this.#sum.addRemark({ ...remark, seed: report.seed, seeds: 1 });
     }
     // Build the profile now even if this seed didn't need it, or every worker would have to build its own.
-    const campaignContinues = this.#gaps.every(({ isIsolated }) => isIsolated);
+    const campaignContinues = this.#findings.gaps.every(({ isIsolated }) => isIsolated);
     if (campaignContinues && this.#thread.sharesProfile && hasCostlyRuns(scenario))
       this.#thread.limit(first.position, () => withGuards(() => scenario.learning?.learn()));
   }
@@ -302,7 +286,7 @@ class Batch {
     const fingerprints = new Map([...this.#finished].map(([seed, { fingerprint }]) => [seed, fingerprint]));
     const runAgain = (seed: string, handlers: 'direct' | 'immer'): RunReport =>
       this.#run(this.#finished.get(seed)!, { ...options, handlers });
-    this.#nondeterministic.push(...findMismatches(fingerprints, throughImmer, runAgain));
+    this.#findings.nondeterministic.push(...findMismatches(fingerprints, throughImmer, runAgain));
     return [...fingerprints].filter(([seed]) => throughImmer.includes(seed));
   }
 }

@@ -81,8 +81,7 @@ export async function runWatched<Result>(
   let hasEnded = false;
   void running.finally(() => (hasEnded = true)).catch(() => undefined);
   for (;;) {
-    const watch = startWatch(watchdog, handlerMillis);
-    const stuck = await Promise.race([running.then(() => undefined), watch.stuck]).finally(() => watch.end());
+    const stuck = await watchUntil(running, watchdog, handlerMillis);
     if (stuck === undefined) return await running;
     const message = describeStuckHandler(stuck.cause, limitMillis) + (await describePlace(watchdog));
     // The handler may have returned while we were reading its call stack.
@@ -100,16 +99,11 @@ async function describePlace(watchdog: Watchdog): Promise<string> {
   return where + (handler === undefined ? '' : `. The run is ${handler}`);
 }
 
-interface Watch {
-  /** Resolves once the thread exceeds the time limit without making progress. */
-  readonly stuck: Promise<{ readonly cause: TimeoutCause; readonly progress: number }>;
-  end(): void;
-}
-
-function startWatch(watchdog: Watchdog, limitMillis: number): Watch {
+/** Resolves once the thread exceeds the time limit without making progress, or to undefined if `running` ends first. */
+function watchUntil(running: Promise<unknown>, watchdog: Watchdog, limitMillis: number) {
   const pauseMillis = readingIntervalMillis(limitMillis);
   let timer: NodeJS.Timeout | undefined;
-  const stuck: Watch['stuck'] = new Promise((resolve) => {
+  const stuck = new Promise<{ readonly cause: TimeoutCause; readonly progress: number }>((resolve) => {
     let last = 0;
     let meter: TimeMeter | undefined;
     timer = setInterval(() => {
@@ -125,5 +119,5 @@ function startWatch(watchdog: Watchdog, limitMillis: number): Watch {
       if (cause !== undefined) resolve({ cause, progress });
     }, pauseMillis);
   });
-  return { stuck, end: () => clearInterval(timer) };
+  return Promise.race([running.then(() => undefined), stuck]).finally(() => clearInterval(timer));
 }

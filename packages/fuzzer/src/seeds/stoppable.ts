@@ -58,6 +58,13 @@ export function runStoppable<Result>(work: () => Result, limitMillis?: number): 
   }
 }
 
+/** Like `runStoppable`, but throws SeedTimeoutError if the time limit is exceeded. */
+export function runOrTimeOut<Result>(work: () => Result, limitMillis: number): Result {
+  const ended = runStoppable(work, limitMillis);
+  if (ended.end !== 'done') throw new SeedTimeoutError(ended.message);
+  return ended.result;
+}
+
 /** Calls `work` with a wall-clock timeout. Returns undefined if V8 terminated it. */
 function callOrTerminate<Result>(work: () => Result, timeoutMillis: number): Stoppable<Result> | undefined {
   let ended: { readonly result: Result } | { readonly error: unknown } | undefined;

@@ -26,8 +26,7 @@ import {
 } from '@barksim/sim-core';
 import { isRefusedChange, withGuards } from '@barksim/sim-core/internal';
 import { examineFailure, firstRunOf } from '../seeds/examine-failure.ts';
-import { runStoppable, type Stoppable } from '../seeds/stoppable.ts';
-import { SeedTimeoutError } from '../seeds/time-limit.ts';
+import { runOrTimeOut, runStoppable } from '../seeds/stoppable.ts';
 import type { Candidate, FailingRun } from './failing-run.ts';
 import { chooseStrategy, type Strategy } from './strategies.ts';
 
@@ -102,11 +101,7 @@ export class CandidateRunner {
     const original = { seed, plan: withoutServerRecordings(plan), maxEvents: Infinity };
     // Prepare outside the time limit, because migrations can take longer than a run is allowed to.
     this.#scenario.prepare?.();
-    const attempt = (): FailingRun | undefined => {
-      const ended = runWithinLimit(this.#scenario, this.setup, original);
-      if (ended.end !== 'done') throw new SeedTimeoutError(ended.message);
-      return this.#count(judge(this.#scenario, this.setup, original, ended.result));
-    };
+    const attempt = (): FailingRun | undefined => this.#count(runWithinLimit(this.#scenario, this.setup, original));
     const failing = attempt();
     if (failing !== undefined || !options.strict) return failing;
     this.#options = { ...this.#options, strict: true };
@@ -120,7 +115,8 @@ export class CandidateRunner {
   dependsOnEarlierRuns({ seed, plan, events }: FailingRun): boolean {
     if (!this.#failure.options.strict || this.#failure.violation.property !== NO_EXCEPTION) return false;
     const plain = { ...this.setup, options: { ...this.#options, strict: false } };
-    const ended = runWithinLimit(this.#scenario, plain, { seed, plan, maxEvents: events + 1 });
+    const candidate = { seed, plan, maxEvents: events + 1 };
+    const ended = runStoppable(() => execute(this.#scenario, plain, candidate), this.#limitMillis);
     return ended.end === 'done' && isRefusedChange(ended.result.exception);
   }
 
@@ -172,8 +168,7 @@ export class CandidateRunner {
   readonly draw = (count: number): readonly Plan[] => {
     const drawPlan = (_: unknown, seed: number): Plan => learnAndDraw(this.#scenario, String(seed));
     try {
-      const ended = runStoppable(() => Array.from({ length: count }, drawPlan), this.#limitMillis);
-      return ended.end === 'done' ? ended.result : [];
+      return runOrTimeOut(() => Array.from({ length: count }, drawPlan), this.#limitMillis);
     } catch {
       return [];
     }
@@ -186,9 +181,7 @@ export class CandidateRunner {
   confirm({ seed, plan }: FailingRun): Failure | undefined {
     const { untilMicros: _until, ...saved } = replayOptions(this.#failure);
     const options = { ...saved, ...optionsFor(this.#scenario, this.#failure, plan) };
-    const ended = runStoppable(() => runSeed(this.#scenario, seed, options), this.#limitMillis);
-    if (ended.end !== 'done') throw new SeedTimeoutError(ended.message);
-    const report = ended.result;
+    const report = runOrTimeOut(() => runSeed(this.#scenario, seed, options), this.#limitMillis);
     const [violation] = report.violations;
     if (!isWanted(this.#failure, violation)) return undefined;
     const { eventIndex, atMicros } = violation;
@@ -206,16 +199,15 @@ export class CandidateRunner {
 
 function runCandidate(scenario: Scenario, setup: CandidateSetup, candidate: Candidate): Outcome {
   try {
-    const ended = runWithinLimit(scenario, setup, candidate);
-    return judge(scenario, setup, candidate, ended.end === 'done' ? ended.result : undefined);
+    return runWithinLimit(scenario, setup, candidate);
   } catch {
     // The simplification may be invalid for this plan. A persistent internal error will resurface in `confirm`.
     return judge(scenario, setup, candidate, undefined);
   }
 }
 
-function runWithinLimit(scenario: Scenario, setup: CandidateSetup, candidate: Candidate): Stoppable<RunReport> {
-  return runStoppable(() => execute(scenario, setup, candidate), setup.limitMillis);
+function runWithinLimit(scenario: Scenario, setup: CandidateSetup, candidate: Candidate): Outcome {
+  return runOrTimeOut(() => judge(scenario, setup, candidate, execute(scenario, setup, candidate)), setup.limitMillis);
 }
 
 /** Runs a candidate without a time limit. */

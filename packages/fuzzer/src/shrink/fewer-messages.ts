@@ -20,13 +20,13 @@ const MIN_SAVING = 0.05;
 export function* silenceLinks(start: FailingRun, { scenario, found, trace }: StageContext): Stage {
   if (scenario.losesMessages === false) return start;
   let smallest = start;
-  const groupings: ((sent: SentMessage) => string[])[] = [
+  const groupings: ((sent: TraceLine) => string[])[] = [
     ({ from, to }) => [`${from} *`, `${to} *`],
     ({ from, to }) => [`${from}>${to} *`],
     ({ from, to, type }) => [`${from}>${to} ${type} *`],
   ];
   for (const namesOf of groupings) {
-    for (const on of new Set(sentMessages(trace(smallest)).flatMap(namesOf))) {
+    for (const on of new Set(trace(smallest).filter(isSentToOther).flatMap(namesOf))) {
       if (interventionsLeft(smallest, found) <= 0) return smallest;
       smallest = (yield without(smallest, { on, action: 'drop' })) ?? smallest;
     }
@@ -71,48 +71,40 @@ function without(smallest: FailingRun, added: Intervention): Candidate {
   return changePlan(smallest, addInterventions(smallest.plan, [added]), smallest.events - saving);
 }
 
-interface SentMessage {
-  readonly from: string;
-  readonly to: string;
-  readonly type: string;
-}
-
-/** Returns the messages that nodes sent to other nodes. */
-function sentMessages(lines: readonly TraceLine[]): SentMessage[] {
-  return lines.filter(({ kind, from, to }) => kind === 'send' && from !== to) as unknown as SentMessage[];
+function isSentToOther({ kind, from, to }: TraceLine): boolean {
+  return kind === 'send' && from !== to;
 }
 
 /** Returns one intervention to skip each operation and, if `losesMessages` is set, one to drop each message. */
 function interventionsOn(lines: readonly TraceLine[], losesMessages: boolean): Intervention[] {
-  const next = countOccurrences();
-  return lines.flatMap(({ kind, node, from, to, type }): Intervention[] => {
-    if (kind === 'invoke') return [{ on: next(`${node} operation`), action: 'skip' }];
-    return losesMessages && kind === 'send' && from !== to
-      ? [{ on: next(`${from}>${to} ${type}`), action: 'drop' }]
-      : [];
+  return targetsIn(lines).flatMap((on, at): Intervention[] => {
+    if (on === undefined) return [];
+    if (lines[at]!.kind === 'invoke') return [{ on, action: 'skip' }];
+    return losesMessages ? [{ on, action: 'drop' }] : [];
   });
 }
 
 /** Converts the network's random losses into explicit interventions. */
 export function lostMessages(lines: readonly TraceLine[]): Intervention[] {
-  const next = countOccurrences();
+  const targets = targetsIn(lines);
   let lastSent = '';
-  return lines.flatMap(({ kind, from, to, type, data }): Intervention[] => {
-    if (kind === 'send' && from !== to) lastSent = next(`${from}>${to} ${type}`);
+  return lines.flatMap(({ kind, data }, at): Intervention[] => {
+    if (kind === 'send') lastSent = targets[at] ?? lastSent;
     const isLost = kind === 'drop' && RANDOM_LOSSES.includes((data as { reason: string }).reason);
     // Random losses happen at send time, so the drop refers to the last message sent.
     return isLost ? [{ on: lastSent, action: 'drop' }] : [];
   });
 }
 
-/** Returns a function that appends an occurrence number to a name. */
-function countOccurrences(): (name: string) => string {
+/** For each line that sends a message or starts an operation, returns its name in an intervention. */
+function targetsIn(lines: readonly TraceLine[]): (string | undefined)[] {
   const counts = new Map<string, number>();
-  return (name) => {
-    const count = (counts.get(name) ?? 0) + 1;
-    counts.set(name, count);
-    return `${name} #${count}`;
-  };
+  return lines.map((line) => {
+    if (line.kind !== 'invoke' && !isSentToOther(line)) return undefined;
+    const name = line.kind === 'invoke' ? `${line.node} operation` : `${line.from}>${line.to} ${line.type}`;
+    counts.set(name, (counts.get(name) ?? 0) + 1);
+    return `${name} #${counts.get(name)}`;
+  });
 }
 
 /** Returns a plan update that adds the given interventions. */

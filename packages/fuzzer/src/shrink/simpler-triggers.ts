@@ -60,7 +60,10 @@ function* simplifyTriggers(start: FailingRun, context: StageContext): Stage {
   let smallest = yield* removeWith(start, newSeedsOf(context));
   for (let position = 0; position < countTriggers(smallest); position += 1) {
     for (const simplify of SIMPLER_TRIGGERS) {
-      const change = withTriggers((all) => all.map((each, at) => (at === position ? simplify(each) : each)));
+      const change: Change = (plan) => ({
+        ...plan,
+        triggers: plan.triggers!.map((each, at) => (at === position ? simplify(each) : each)),
+      });
       smallest = yield* tryChange(smallest, newSeedsOf(context), change);
     }
   }
@@ -103,21 +106,14 @@ function countTriggers({ plan }: FailingRun): number {
   return plan.drawn?.triggers.length ?? 0;
 }
 
-function withTriggers(change: (triggers: readonly Trigger[]) => readonly Trigger[]): Change {
-  return (plan) => ({ ...plan, triggers: change(plan.triggers!) });
-}
-
 /** Tries a change with several seeds. Accepts a slightly larger run, since a simpler plan helps later steps. */
 function* tryChange(start: FailingRun, otherSeeds: OtherSeeds, change: Change): Stage {
   const before = asDrawn(start.plan);
   const plan = before && change(before);
   if (plan === undefined || JSON.stringify(plan) === JSON.stringify(before)) return start;
   const limits = limitsOf(Math.ceil(1.2 * sizeOf(start)));
-  for (const seed of [start.seed, ...otherSeeds()]) {
-    const failing = yield { seed, plan, ...limits };
-    if (failing !== undefined) return failing;
-  }
-  return start;
+  const candidates = [start.seed, ...otherSeeds()].map((seed) => ({ seed, plan, ...limits }));
+  return yield* firstFailing(start, candidates);
 }
 
 /**

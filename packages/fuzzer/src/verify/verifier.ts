@@ -9,8 +9,7 @@
  * The first few mismatches are diagnosed in separate processes (`diagnose.ts`).
  */
 import type { Scenario } from '@barksim/sim-core';
-import { divergenceWithoutDetails, type Divergence } from '../divergence/compare-trails.ts';
-import { comparedRuns } from '../divergence/find-divergence.ts';
+import type { Divergence } from '../divergence/compare-trails.ts';
 import type { SeedOptions } from '../seed-options.ts';
 import { seedsAt, type SeedSequence } from '../seeds/seed-sequence.ts';
 import { runInChildProcess } from './child-process.ts';
@@ -59,9 +58,8 @@ export class Verifier {
   /** Finds the cause of a mismatch. Blocks while it runs the seed in several processes. */
   explain(seed: string, isInChildProcess: boolean): NondeterministicSeed {
     if (this.#diagnosed >= MAX_DIAGNOSED) {
-      const runs = comparedRuns(this.#scenario, seed, this.#run, ['one run', 'the other']);
       const summary = `two runs of seed ${seed} differ; only the first ${MAX_DIAGNOSED} mismatches are diagnosed`;
-      return { seed, divergence: divergenceWithoutDetails(summary, runs) };
+      return { seed, divergence: { summary, between: ['one run', 'the other'] } };
     }
     this.#diagnosed += 1;
     const first = seedsAt(this.#seeds, 0, Math.min(this.#seeds.count ?? HISTORY, HISTORY));

@@ -222,7 +222,7 @@ function inconclusiveSeeds({ width, style }: Terminal, { result }: CampaignRepor
 
 function diagnosis({ style, width }: Terminal, { nondeterministic: [first] }: CampaignResult): string {
   if (first?.dependence === undefined) return '';
-  const cause = `The run depends on ${first.dependence}: ${DEPENDENCE_IN_WORDS[first.dependence]}.`;
+  const cause = `${DEPENDENCE_IN_WORDS[first.dependence]}.`;
   return describeDivergence({ errorStyle: style, width }, first.divergence, cause);
 }
 

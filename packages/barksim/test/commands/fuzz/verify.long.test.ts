@@ -30,7 +30,7 @@ describe('barksim fuzz --verify', () => {
     expect(mismatch.divergence.differences[0]).toMatchObject({ part: 'timers', path: '[0].firesAtMicros' });
     const text = await barksim(args.slice(0, -1));
     expect(text.stdout).toMatch(/Nondeterminism: .* event 0/);
-    expect(text.stdout).toContain('The run depends on earlier runs: ');
+    expect(text.stdout).toContain('The run changed when other seeds ran first');
   });
 
   it('finds a run that differs only in another time zone', async () => {
