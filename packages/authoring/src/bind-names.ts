@@ -15,12 +15,13 @@ import {
 } from '@barksim/sim-core';
 import { checkFaults } from '@barksim/sim-core/internal';
 import { serversOf } from './checks/kit.ts';
+import type { Cluster } from './cluster.ts';
 import type { Definition } from './definition.ts';
 import type { NamedSubject, ScenarioExtension } from './extension.ts';
-import { WITHOUT_SERVICES } from './faults.ts';
-import type { Cluster, Programs } from './groups.ts';
+import type { Programs } from './groups.ts';
 import { checkBuggyPrograms } from './known-bugs.ts';
 import { forRun } from './per-run.ts';
+import { WITHOUT_SERVICES } from './random-faults/fault-plan.ts';
 
 /** Throws ContractError if a name is unknown. `plan` holds one seed's settings and its faults from `faults.draw`. */
 export function bindNames(definition: Definition, plan: Plan): void {

@@ -21,8 +21,9 @@ import { checkingReporter, combineObservers } from './checks/observers.ts';
 import type { RunRules } from './checks/property.ts';
 import { watchFields } from './checks/state-fields.ts';
 import { withClientOptions } from './clients/client-mix.ts';
+import type { Cluster } from './cluster.ts';
 import type { Definition } from './definition.ts';
-import type { Cluster, Programs } from './groups.ts';
+import type { Programs } from './groups.ts';
 import { forRun } from './per-run.ts';
 import { gracePeriodOf } from './recovery.ts';
 

@@ -7,17 +7,22 @@ import {
   NO_EXCEPTION,
   NO_RUNAWAY,
   type Fault,
+  type FaultKind,
   type Micros,
   type Plan,
 } from '@barksim/sim-core';
 import { DISK_OPTIONS, LINK_OPTIONS } from '@barksim/sim-core/internal';
 import * as s from '@barksim/sim-core/schema';
 import { CHECKS } from './checks/check.ts';
+import type { Cluster } from './cluster.ts';
 import { DURATION } from './duration.ts';
 import type { ExploreOptions } from './explore-scope.ts';
-import type { DrawnRun, FaultOptions, FaultPlan } from './faults.ts';
+import type { DrawnRun, FaultOptions } from './faults.ts';
 import type { Groups } from './groups.ts';
 import { forRun } from './per-run.ts';
+import type { FaultPlan } from './random-faults/fault-plan.ts';
+import { findUnsupportedTarget, supportsFault } from './random-faults/fault-support.ts';
+import { hasFeature } from './random-faults/kinds/drawing.ts';
 import type { AddedOptions, RuleOptions, ScenarioOptions } from './scenario-options.ts';
 
 type Options = ScenarioOptions<Groups, any>;
@@ -226,6 +231,38 @@ export function checkFaultTimes({ isDrawn, fixed }: FaultPlan, durationMicros: M
     throw new ContractError(
       `the ${late.kind} fault starts at ${formatMicros(late.at)}, but ${run}: expected a longer \`duration\``,
     );
+}
+
+  /**
+   * Throws ContractError if a fault targets a node that doesn't support it, or if `faults.kinds` lists a kind that no
+   * server supports.
+   */
+  export function checkSupport({ on, namedKinds }: FaultPlan, cluster: Cluster, faults: readonly Fault[]): void {
+    if (cluster.nodeKinds.every(({ unsupportedFaults }) => unsupportedFaults === undefined)) return;
+    const { names } = cluster.roster;
+    for (const fault of faults) {
+      const node = findUnsupportedTarget(cluster, fault, names);
+      if (node !== undefined) throw unsupported(fault.kind, names[node]!);
+    }
+    const servers = cluster.serversByGroup(on).flat();
+    if (servers.length === 0) return;
+    const kind = namedKinds.find((each) => !servers.some((id) => supportsFault(cluster, id, each)));
+    if (kind !== undefined) throw unsupported(kind, servers.map((id) => names[id]).join(', '));
+  }
+
+  /** Throws ContractError if a listed fault kind needs a feature that no node has. */
+  export function checkNeeds({ definitions, namedKinds }: FaultPlan, cluster: Cluster): void {
+    for (const { kind, needs, summary } of definitions)
+      if (needs !== undefined && namedKinds.includes(kind as FaultKind) && !hasFeature(cluster, needs))
+        throw new ContractError(
+          `no node supports the fault '${kind}' (${summary}): add a node that it affects, or remove it from \`faults\``,
+        );
+  }
+
+function unsupported(kind: string, nodes: string): ContractError {
+  return new ContractError(
+    `barksim cannot simulate the fault '${kind}' for ${nodes}: choose another node, or another fault such as 'crash'`,
+  );
 }
 
 /** Returns milliseconds since 1970, or NaN if the date is invalid. */

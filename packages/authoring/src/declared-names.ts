@@ -11,7 +11,7 @@ import {
   type RandomStreams,
 } from '@barksim/sim-core';
 import type { Groups } from './groups.ts';
-import { PROBED_MEMBERS } from './node-view.ts';
+import { watchReads } from './node-view.ts';
 import { forRun, type PerRun } from './per-run.ts';
 
 /** Names can depend on random settings, so a name only counts as unknown if none of this many seeds declares it. */
@@ -22,7 +22,7 @@ export class DeclaredNames {
    * The prototype for the `nodes` object passed to checks and roles. It throws when an unknown group is read. Known
    * groups are own properties, so reading them bypasses the proxy.
    */
-  readonly groupGuard: object;
+  readonly groupGuard: object = watchReads({}, (key, trap) => this.#bindRead(key, trap));
   readonly #nodes: PerRun<Groups, any>;
   readonly #drawSettings: (streams: RandomStreams) => unknown;
   /** Groups that were missing when a check read them, but that exist in other runs. */
@@ -31,11 +31,6 @@ export class DeclaredNames {
   constructor(nodes: PerRun<Groups, any>, drawSettings: (streams: RandomStreams) => unknown) {
     this.#nodes = nodes;
     this.#drawSettings = drawSettings;
-    const get = (target: object, key: string | symbol): unknown => {
-      if (typeof key === 'string' && !(key in target) && !PROBED_MEMBERS.includes(key)) this.#bindRead(key, get);
-      return Reflect.get(target, key);
-    };
-    this.groupGuard = new Proxy({}, { get });
   }
 
   /** Calls `list` with the settings of successive seeds, collecting names until it finds `wanted` or gives up. */
@@ -68,7 +63,7 @@ export class DeclaredNames {
   }
 
   #bindRead(group: string, callee: Function): void {
-    if (this.#optionalGroups.has(group)) return;
+    if (group in Object.prototype || this.#optionalGroups.has(group)) return;
     const locate = rememberCaller(callee);
     checkArguments(locate, () => checkName(group, this.groups(group), `group '${group}' in a check or a role`));
     this.#optionalGroups.add(group);

@@ -17,20 +17,25 @@ import { bindGroups, bindNames } from './bind-names.ts';
 import {
   checkFaultTimes,
   checkFaultUnits,
+  checkNeeds,
   checkOptions,
   checkRunOptions,
+  checkSupport,
   listAddedOptions,
   readDrawnRun,
   parseStartDate,
 } from './check-options.ts';
 import { CheckList } from './checks/check.ts';
+import { Cluster, type ClusterFor } from './cluster.ts';
 import { DeclaredNames } from './declared-names.ts';
 import { toMicros } from './duration.ts';
 import { checkSuitsExtension, extend, type Driver, type ScenarioExtension } from './extension.ts';
-import { FaultPlan, readFaultOptions, type DrawnRun, type FaultOptions } from './faults.ts';
-import { Cluster, type ClusterFor, type Groups } from './groups.ts';
+import { readFaultOptions, type DrawnRun, type FaultOptions } from './faults.ts';
+import type { Groups } from './groups.ts';
 import { BugList } from './known-bugs.ts';
 import { forRun } from './per-run.ts';
+import { FaultPlan } from './random-faults/fault-plan.ts';
+import type { FaultTargets } from './random-faults/fault-targets.ts';
 import { waitsForChecks } from './recovery.ts';
 import type { ScenarioOptions } from './scenario-options.ts';
 import type { ActivityProfile } from './random-faults/profile.ts';
@@ -103,20 +108,12 @@ export class Definition {
 
   /** The extra options, rules and fault kinds that programs such as `nodeProcess()` add to the scenario, if any. */
   get extension(): ScenarioExtension | undefined {
-    return (this.#found ??= { extension: this.#extend() }).extension;
-  }
-
-  #extend(): ScenarioExtension | undefined {
-    const { nodes } = this.options;
-    return extend(typeof nodes === 'function' ? nodes(this.drawRun(sampleStreams()).settings) : nodes, {
-      options: this.options,
-      locate: this.locate,
-      faultOptions: this.faultOptions,
-      faults: this.faults,
-      startDateMillis: this.startDateMillis,
-      clusterFor: this.clusterFor,
-      profile: () => this.profile,
-    });
+    if (this.#found === undefined) {
+      const { nodes } = this.options;
+      const groups = typeof nodes === 'function' ? nodes(this.drawRun(sampleStreams()).settings) : nodes;
+      this.#found = { extension: extend(groups, this) };
+    }
+    return this.#found.extension;
   }
 
   get driver(): Driver | undefined {
@@ -137,8 +134,8 @@ export class Definition {
       if (!hasDriver) checkFaultTimes(this.faults, this.durationMicros, this.faultsEndOf(plan));
       const cluster = this.clusterFor(plan);
       bindNames(this, plan);
-      this.faults.checkSupport(cluster, this.faults.fixed);
-      if (typeof options.nodes !== 'function') this.faults.checkNeeds(cluster);
+      checkSupport(this.faults, cluster, this.faults.fixed);
+      if (typeof options.nodes !== 'function') checkNeeds(this.faults, cluster);
       const hasChecks = checks.waits || this.builtInChecksOf(cluster).waits;
       const waits = waitsForChecks(options, faults, { hasChecks, hasDriver }, cluster);
       return { plan, cluster, checks, extension: this.extension, waits };
@@ -180,6 +177,12 @@ export class Definition {
   get profile(): ActivityProfile {
     if (this.learned !== undefined) return this.learned as ActivityProfile;
     throw new ContractError('`draw` needs measurements from a fault-free run: call `learning.learn()` first');
+  }
+
+  /** Returns the nodes that the faults affect. */
+  targetsIn(cluster: Cluster): ReturnType<Cluster['faultTargets']> & Pick<FaultTargets, 'peers'> {
+    const on = this.faults.on ?? (this.faults.isDefault ? cluster.serverGroups : undefined);
+    return { ...cluster.faultTargets(on), ...this.extension?.findTargets(cluster) };
   }
 
   rolesFor({ settings }: Plan): NonNullable<FaultOptions['roles']> {

@@ -1,8 +1,9 @@
 /** Turns the `explore` option into the scope of an exhaustive search. */
 import { ContractError, type ExploreBounds, type ExploreScope } from '@barksim/sim-core';
 import type { CheckList } from './checks/check.ts';
-import type { FaultOptions, FaultPlan } from './faults.ts';
-import type { Cluster, ClusterFor, NodeCounts } from './groups.ts';
+import type { Cluster, ClusterFor, NodeCounts } from './cluster.ts';
+import type { FaultOptions } from './faults.ts';
+import type { FaultPlan } from './random-faults/fault-plan.ts';
 import type { ScenarioOptions } from './scenario-options.ts';
 
 /** The cluster size and limits for `barksim explore`. Keep them small: most bugs need only a few nodes and events. */

@@ -15,18 +15,12 @@ import {
 import { checkAddedOptions } from './check-options.ts';
 import type { CheckList } from './checks/check.ts';
 import type { RuleFacts } from './checks/end-rules.ts';
-import type { FaultExtension, FaultOptions, FaultPlan } from './faults.ts';
-import {
-  checkProgram,
-  programsIn,
-  type Cluster,
-  type ClusterFor,
-  type DriverNode,
-  type GroupProgram,
-  type Groups,
-  type PlacedProgram,
-} from './groups.ts';
+import type { Cluster, ClusterFor, DriverNode } from './cluster.ts';
+import type { FaultOptions } from './faults.ts';
+import { checkProgram, programsIn, type GroupProgram, type Groups, type PlacedProgram } from './groups.ts';
 import type { ProfilingSetup } from './profiling-run.ts';
+import type { FaultExtension, FaultPlan } from './random-faults/fault-plan.ts';
+import type { FaultTargets } from './random-faults/fault-targets.ts';
 import type { ScenarioOptions } from './scenario-options.ts';
 import type { ActivityProfile } from './random-faults/profile.ts';
 
@@ -48,13 +42,15 @@ export interface ExtendedScenario {
   /** The `startDate` option in milliseconds since 1970, if set. */
   readonly startDateMillis: number | undefined;
   readonly clusterFor: ClusterFor;
-  /** Returns the result of the extension's `learn`. Throws ContractError if there is no profile yet. */
-  profile(): ActivityProfile;
+  /** The result of the extension's `learn`. Reading it throws ContractError if there is no profile yet. */
+  readonly profile: ActivityProfile;
 }
 
 /** An engine `Extension`, plus hooks for profiling the scenario and for planning and setting up each run. */
 export interface ScenarioExtension extends Extension, FaultExtension {
   readonly driver: Driver | undefined;
+  /** Returns extension-specific information about the cluster, for targeting faults. */
+  findTargets(cluster: Cluster): Partial<FaultTargets>;
   /** Throws ContractError if a run's nodes or checks conflict with the extension's options. */
   check(cluster: Cluster, checks: CheckList): void;
   /**

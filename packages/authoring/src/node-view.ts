@@ -14,6 +14,18 @@ export interface NodeView<State = any> {
   readonly clockMicros: Micros;
 }
 
+/** A cluster's nodes, by group name. */
+export type NodeViews = Readonly<Record<string, NodeView | readonly NodeView[]>>;
+
+/** Replaces each node. Keeps the prototype, which rejects unknown group names. */
+export function mapNodes(groups: NodeViews, replace: (node: NodeView, group: string) => NodeView): NodeViews {
+  const entries = Object.entries(groups).map(([group, nodes]) => [
+    group,
+    'id' in nodes ? replace(nodes, group) : nodes.map((node) => replace(node, group)),
+  ]);
+  return Object.setPrototypeOf(Object.fromEntries(entries), Object.getPrototypeOf(groups));
+}
+
 /**
  * Returns the node that currently has a role, such as the leader, or that node's id. If no node has the role, faults
  * that target the role are skipped.
@@ -39,4 +51,13 @@ function describeValue(value: unknown): string {
 }
 
 /** Libraries probe for these members when they print or compare an object, so reading one isn't a typo. */
-export const PROBED_MEMBERS = ['then', 'toJSON', 'asymmetricMatch', 'nodeType', '$$typeof'];
+const PROBED_MEMBERS = ['then', 'toJSON', 'asymmetricMatch', 'nodeType', '$$typeof'];
+
+/** Returns a proxy that reports each read of a field. `trap` is the function that the reading code called. */
+export function watchReads<Target extends object>(target: Target, onRead: (key: string, trap: Function) => void): Target {
+  const get = (_: Target, key: string | symbol): unknown => {
+    if (typeof key === 'string' && !PROBED_MEMBERS.includes(key)) onRead(key, get);
+    return Reflect.get(target, key);
+  };
+  return new Proxy(target, { get });
+}

@@ -18,7 +18,7 @@ import {
   type TimerId,
 } from '@barksim/sim-core';
 import { nameRoute, OpenRun } from '@barksim/sim-core/internal';
-import type { Cluster } from './groups.ts';
+import type { Cluster } from './cluster.ts';
 import type { ActivityProfile, ProfiledCall } from './random-faults/profile.ts';
 
 export const PROFILING_SEED = 'timeouts';
@@ -73,21 +73,8 @@ export class ProfilingRun extends OpenRun {
 
   /** Returns the profile recorded so far. */
   profile(): ActivityProfile {
-    const recorder = this.#recorder;
-    return {
-      profilingRun: { events: this.events, fingerprint: this.fingerprint },
-      work: this.events + this.extraWork,
-      timeouts: recorder.timeouts(),
-      timers: recorder.timers(),
-      calls: recorder.calls(),
-      diskUsers: [...recorder.diskUsers],
-      readsWallClock: recorder.readsWallClock,
-      usesNetwork: recorder.usesNetwork,
-      sendsDatagrams: recorder.sendsDatagrams,
-      opensConnections: recorder.opensConnections,
-      contacts: [...recorder.contacts.values()],
-      busyRoutes: this.busyRoutes,
-    };
+    const { events, fingerprint, extraWork } = this;
+    return { profilingRun: { events, fingerprint }, work: events + extraWork, ...this.#recorder.activity() };
   }
 
   get busyRoutes(): string[] {
@@ -112,13 +99,10 @@ export function runProfiling(setup: ProfilingSetup): ActivityProfile {
 
 /** Records the timers, calls and other activity of the nodes. */
 class ActivityRecorder {
-  readonly diskUsers = new Set<string>();
   readonly busyRoutes = new Set<string>();
-  readsWallClock = false;
-  usesNetwork = false;
-  readonly contacts = new Map<string, readonly [string, string]>();
-  opensConnections = false;
-  sendsDatagrams = false;
+  readonly #diskUsers = new Set<string>();
+  readonly #uses = { readsWallClock: false, usesNetwork: false, sendsDatagrams: false, opensConnections: false };
+  readonly #contacts = new Map<string, readonly [string, string]>();
   readonly #timers = new Map<string, TimerUse>();
   readonly #calls = new Map<string, Omit<ProfiledCall, 'timeouts'> & { readonly times: Micros[] }>();
   /** Each node's calls and timers, in chronological order. */
@@ -146,7 +130,7 @@ class ActivityRecorder {
         if (uploadBytes !== undefined) this.#calls.set(callKey, { ...this.#calls.get(callKey)!, uploadBytes });
         this.#calls.get(callKey)!.times.push(atMicros);
         moments.push({ atMicros, callKey });
-        if (medium === 'file') this.diskUsers.add(group);
+        if (medium === 'file') this.#diskUsers.add(group);
       };
       const watchTimer = (site: string, delay: Micros): (() => void) => {
         const name = `${node.program.kind} ${site}`;
@@ -157,7 +141,7 @@ class ActivityRecorder {
         return () => void (timer.isTimeout = true);
       };
       const attachFiles: RuntimeProbe['attachFiles'] = (files) => {
-        this.diskUsers.add(group);
+        this.#diskUsers.add(group);
         return (host.probe as RuntimeProbe).attachFiles(files);
       };
       const probeOverrides: Partial<RuntimeProbe> = { beginCall: noteCall, watchTimer, attachFiles, ...addedToProbe };
@@ -165,7 +149,7 @@ class ActivityRecorder {
       return {
         ...(reportsCalls
           ? { probe: forward(host.probe as RuntimeProbe, (name) => probeOverrides[name]) }
-          : { ...observeTimers(host, watchTimer), disk: forward(host.disk, () => void this.diskUsers.add(group)) }),
+          : { ...observeTimers(host, watchTimer), disk: forward(host.disk, () => void this.#diskUsers.add(group)) }),
         ...this.#observeUse(host, reportsCalls ? undefined : noteCall),
       };
     });
@@ -177,18 +161,18 @@ class ActivityRecorder {
     const observed =
       (send: 'send' | 'sendWhenDurable'): Host['send'] =>
       (to, message) => {
-        this.usesNetwork ||= to !== host.id;
+        this.#uses.usesNetwork ||= to !== host.id;
         const isContact = message.type === handshakeType || message.type === datagramType;
         if (isContact && to !== host.id) this.#noteContact(this.#cluster.groupOf(host.id), this.#cluster.groupOf(to));
-        this.sendsDatagrams ||= message.type === datagramType && to !== host.id;
-        this.opensConnections ||= message.type === handshakeType;
+        this.#uses.sendsDatagrams ||= message.type === datagramType && to !== host.id;
+        this.#uses.opensConnections ||= message.type === handshakeType;
         if (to !== host.id) noteCall?.({ kind: message.type, medium: 'message' });
         host[send](to, message);
         const { hops, view } = this.#run();
         if (hops >= BUSY_HOPS) this.busyRoutes.add(nameRoute(view.kindOf(host.id), message.type));
       };
     const wall = (): Micros => {
-      this.readsWallClock = true;
+      this.#uses.readsWallClock = true;
       return host.clock.wall();
     };
     return {
@@ -199,21 +183,25 @@ class ActivityRecorder {
   }
 
   #noteContact(from: string, to: string): void {
-    this.contacts.set(`${from} ${to}`, [from, to]);
+    this.#contacts.set(`${from} ${to}`, [from, to]);
   }
 
-  timers(): Micros[] {
-    return medianDelaysOf([...this.#timers.values()]);
-  }
-
-  timeouts(): Micros[] {
+  activity(): Omit<ActivityProfile, 'profilingRun' | 'work'> {
     const all = [...this.#timers.values()];
-    const timeouts = all.filter(({ isTimeout }) => isTimeout);
-    const lengths = medianDelaysOf(timeouts.length > 0 ? timeouts : all);
-    return lengths.length > 0 ? lengths : [DEFAULT_TIMEOUT];
+    const canceled = all.filter(({ isTimeout }) => isTimeout);
+    const timeouts = medianDelaysOf(canceled.length > 0 ? canceled : all);
+    return {
+      timeouts: timeouts.length > 0 ? timeouts : [DEFAULT_TIMEOUT],
+      timers: medianDelaysOf(all),
+      calls: this.#listCalls(),
+      diskUsers: [...this.#diskUsers],
+      ...this.#uses,
+      contacts: [...this.#contacts.values()],
+      busyRoutes: [...this.busyRoutes],
+    };
   }
 
-  calls(): ProfiledCall[] {
+  #listCalls(): ProfiledCall[] {
     const timeouts = new Map([...this.#calls.keys()].map((key) => [key, new Set<TimerUse>()]));
     for (const moments of this.#moments) {
       for (const [at, { callKey }] of moments.entries()) {

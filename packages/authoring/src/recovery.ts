@@ -8,9 +8,10 @@ import {
   type GracePeriod,
   type WorldView,
 } from '@barksim/sim-core';
+import type { Cluster } from './cluster.ts';
 import { limitToMicros } from './duration.ts';
 import type { FaultOptions } from './faults.ts';
-import type { Cluster, Groups } from './groups.ts';
+import type { Groups } from './groups.ts';
 import type { ScenarioOptions } from './scenario-options.ts';
 
 type Options = ScenarioOptions<Groups, any>;

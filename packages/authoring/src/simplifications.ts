@@ -1,7 +1,7 @@
 /** Ways for the shrinker to simplify a run: fewer nodes, simpler settings and a shorter duration. */
 import type { Fault, Micros, Plan, Simplification } from '@barksim/sim-core';
-import type { ClusterFor } from './groups.ts';
 import { EARLIEST_PHASE_MICROS } from './checks/liveness.ts';
+import type { ClusterFor } from './cluster.ts';
 
 /** Returns simpler settings, or undefined if the change doesn't apply to this plan. */
 export type SettingsChange<Settings> = (

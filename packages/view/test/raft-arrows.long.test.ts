@@ -31,10 +31,10 @@ it.each(TRANSPORTS)('a failure over %s describes its faults and labels its messa
   // Over TCP, a reply is identified only by its request id.
   expect([...arrows]).toEqual(
     expect.arrayContaining([
-      'vote request of term N',
-      'vote of term N',
-      'AppendEntries of term N after entry N',
-      'ack of term N up to entry N',
+      'vote request for term N',
+      'vote for term N',
+      'AppendEntries for term N after entry N',
+      'ack for term N up to entry N',
     ]),
   );
 });

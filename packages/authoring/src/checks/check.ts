@@ -11,7 +11,7 @@ import {
   type WorldView,
 } from '@barksim/sim-core';
 import * as s from '@barksim/sim-core/schema';
-import type { NodeView } from '../node-view.ts';
+import type { NodeViews } from '../node-view.ts';
 import type { Roster } from '../program.ts';
 import type { Kit } from './kit.ts';
 import type { LivenessOptions } from './liveness.ts';
@@ -68,7 +68,7 @@ export interface CheckedCluster {
   /** The kind of each node, indexed by node id. */
   readonly nodeKinds: readonly NodeKind[];
   /** Returns the nodes, keyed by group name. Each `NodeView` always reflects its node's current state. */
-  view(view: WorldView): Readonly<Record<string, NodeView | readonly NodeView[]>>;
+  view(view: WorldView): NodeViews;
 }
 
 /** A run, as its checks see it. */

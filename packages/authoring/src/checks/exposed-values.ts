@@ -3,12 +3,10 @@
  * because checks also run before a process has started.
  */
 import { didYouMean, ScenarioError, UNEXPOSED, type ObserverFactory, type WorldView } from '@barksim/sim-core';
-import { PROBED_MEMBERS, type NodeView } from '../node-view.ts';
+import { mapNodes, watchReads, type NodeView } from '../node-view.ts';
 import type { CheckedCluster } from './check.ts';
-import { ignoreEvent } from './observers.ts';
+import { NO_OBSERVER } from './observers.ts';
 import type { Property } from './property.ts';
-
-type Groups = Readonly<Record<string, NodeView | readonly NodeView[]>>;
 
 export class ExposedValues {
   readonly #cluster: CheckedCluster;
@@ -31,12 +29,8 @@ export class ExposedValues {
   watch(property: Property): Property {
     return {
       ...property,
-      check: (groups: Groups, moment, run) => {
-        const watched = Object.entries(groups).map(([group, members]) => {
-          const watch = (node: NodeView): NodeView => this.#watchNode(node, group, moment.view);
-          return [group, Array.isArray(members) ? members.map(watch) : watch(members as NodeView)];
-        });
-        const nodes = Object.setPrototypeOf(Object.fromEntries(watched), Object.getPrototypeOf(groups));
+      check: (groups, moment, run) => {
+        const nodes = mapNodes(groups, (node, group) => this.#watchNode(node, group, moment.view));
         let holds = false;
         try {
           const finding = property.check(nodes, moment, run);
@@ -51,14 +45,11 @@ export class ExposedValues {
   }
 
   readonly observe: ObserverFactory = (view, report) => ({
-    afterEvent: ignoreEvent,
+    ...NO_OBSERVER,
     atTheEnd: () => {
       if (this.#isStrict) this.#refuseUnknown(view);
       for (const { name } of this.#findUnknown(view)) report.sometimes(UNEXPOSED + name);
     },
-    countChecks: () => ({}),
-    save() {},
-    load() {},
   });
 
   #watchNode(node: NodeView, group: string, view: WorldView): NodeView {
@@ -67,13 +58,7 @@ export class ExposedValues {
     const reads = this.#reads.get(view) ?? new Map<string, Map<string, boolean>>();
     const names = reads.get(group) ?? new Map<string, boolean>();
     this.#reads.set(view, reads.set(group, names));
-    const exposed = new Proxy(state.exposed, {
-      get(values, key) {
-        if (typeof key === 'string' && !PROBED_MEMBERS.includes(key))
-          names.set(key, names.get(key) === true || key in values);
-        return values[key];
-      },
-    });
+    const exposed = watchReads(state.exposed, (key) => names.set(key, names.get(key) === true || key in state.exposed));
     return { id, name, state: { ...state, exposed }, isUp, disk, clockMicros };
   }
 

@@ -12,7 +12,7 @@ import {
   type WorldView,
 } from '@barksim/sim-core';
 import * as s from '@barksim/sim-core/schema';
-import { holdsLock } from '../clients/clients.ts';
+import { holdsLock, type TransactionStep } from '../clients/clients.ts';
 import { DURATION, limitToMicros, type Duration } from '../duration.ts';
 import type { NodeView } from '../node-view.ts';
 import type { Check } from './check.ts';
@@ -353,21 +353,14 @@ export function contradictionOf(
   };
 }
 
-function transactionOutcomeOf(outcome: OperationRecord['outcome']): Transaction['outcome'] {
-  if (outcome === 'ok') return 'committed';
-  return outcome === 'failed' ? 'aborted' : 'unknown';
-}
+const TRANSACTION_OUTCOMES = { ok: 'committed', failed: 'aborted', unknown: 'unknown', open: 'unknown' } as const;
 
 function transactionOf({ id, client, operation, outcome, result, ...order }: OperationRecord): Transaction {
-  const steps = (outcome === 'ok' ? result : operation.value) as readonly [
-    f: 'r' | 'append',
-    key: string,
-    value: unknown,
-  ][];
+  const steps = (outcome === 'ok' ? result : operation.value) as readonly TransactionStep[];
   return {
     id,
     session: client,
-    outcome: transactionOutcomeOf(outcome),
+    outcome: TRANSACTION_OUTCOMES[outcome],
     steps: steps.map(([f, key, value]) => ({ f, key, value: outcome === 'ok' || f === 'append' ? value : undefined })),
     invokedOrder: order.invokedOrder,
     returnedOrder: outcome === 'ok' ? order.returnedOrder : Infinity,

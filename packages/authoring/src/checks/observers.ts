@@ -105,7 +105,7 @@ export function combineObservers([first = NO_OBSERVER, ...others]: readonly Obse
   return seesMessages ? new MessageObserverPair(first, second) : new ObserverPair(first, second);
 }
 
-const NO_OBSERVER: Observer = { afterEvent: ignoreEvent, save() {}, load() {} };
+export const NO_OBSERVER: Observer = { afterEvent: ignoreEvent, save() {}, load() {} };
 
 /** Calls two observers. V8 can inline these calls, which it can't do in a loop over a list. */
 class ObserverPair implements Observer {

@@ -1,5 +1,6 @@
 /** Assembles a seed's plan from its settings, its workload, and the faults that `random-faults` picks. */
 import { ContractError, SECOND, type DrawPurpose, type Micros, type Plan, type RandomStreams } from '@barksim/sim-core';
+import { checkSupport } from '../check-options.ts';
 import { areProcesses, serversOf } from '../checks/kit.ts';
 import { drawsPhase, withPhase } from '../checks/liveness.ts';
 import { drawClientMix } from '../clients/client-mix.ts';
@@ -15,7 +16,7 @@ const LATE_CALLS: Micros = 4 * SECOND;
 export function drawPlan(definition: Definition, streams: RandomStreams, purpose: DrawPurpose): Plan {
   definition.sample();
   const { requiresFaults: _requiresFaults, ...drawn } = definition.drawRun(streams, purpose);
-  if (drawn.faults.length > 0) definition.faults.checkSupport(definition.clusterFor(drawn), drawn.faults);
+  if (drawn.faults.length > 0) checkSupport(definition.faults, definition.clusterFor(drawn), drawn.faults);
   const faults = [...definition.faults.fixed, ...drawn.faults];
   const run = withWork(definition, { ...drawn, faults }, streams, true);
   const { faults: randomFaults, triggers, rounds } = drawKinds(definition, run, streams, purpose);
@@ -80,10 +81,13 @@ function drawKinds(
   if (!faults.isDrawn) return { faults: [], triggers: [] };
   // Faults are drawn relative to the start of the driver's work, and shifted afterward.
   const startMicros = definition.driver?.startMicros ?? 0;
+  const { kit } = definition.checksFor(plan.settings);
+  // A kit's roles, such as `leader`, would lead faults to its group even if `faults.on` leaves that group out.
+  const sparesKit = kit !== undefined && faults.on?.includes(kit.group) === false;
   const targets: FaultTargets = {
-    ...faults.targetsIn(definition.clusterFor(plan)),
+    ...definition.targetsIn(definition.clusterFor(plan)),
     groups: definition.clusterFor(plan).roster.groups,
-    roles: Object.keys(definition.rolesFor(plan)),
+    roles: Object.keys(sparesKit ? (definition.faultOptions.roles ?? {}) : definition.rolesFor(plan)),
     endMicros: (definition.faultsEndOf(plan) ?? definition.durationMicros) - startMicros,
     durationMicros: definition.durationOf(plan) - startMicros,
   };

@@ -2,9 +2,10 @@
 import { ROUND_KINDS, SeededStreams, type FaultKind, type NodeId, type Plan, type RoundScope } from '@barksim/sim-core';
 import { serversOf, type Kit } from '../checks/kit.ts';
 import type { Definition } from '../definition.ts';
-import type { DrawnRun, FaultPlan } from '../faults.ts';
+import type { DrawnRun } from '../faults.ts';
 import { isOfNetwork } from '../random-faults/draw-swarm-faults.ts';
 import { guessTimeout } from '../random-faults/draw-triggers.ts';
+import type { FaultPlan } from '../random-faults/fault-plan.ts';
 import { supportsFault } from '../random-faults/fault-support.ts';
 import type { FaultTargets } from '../random-faults/fault-targets.ts';
 
@@ -49,7 +50,7 @@ export function allowsBranches(definition: Definition): boolean {
 function limitsOfKinds(definition: Definition, plan: Plan, endMicros: number): Limits {
   const { faults, profile } = definition;
   const cluster = definition.clusterFor(plan);
-  const targets = faults.targetsIn(cluster);
+  const targets = definition.targetsIn(cluster);
   const { kit } = definition.checksFor(plan.settings);
   if (kit === undefined) {
     const { peers = [], servers } = targets;

@@ -22,11 +22,7 @@ const WATCHERS: Readonly<Record<string, () => (view: RaftView) => unknown>> = {
   'raft/leader-append': () => whenGrows(lastIndexOf, isLeader),
   'raft/follower-append': () => whenGrows(lastIndexOf, (view) => !isLeader(view)),
   'raft/truncated': () => whenGrows((view) => -lastIndexOf(view)),
-  'raft/snapshot': () =>
-    watchChanges(
-      (view: RaftView) => view.snapshotIndex ?? 0,
-      (before, after) => after > before,
-    ),
+  'raft/snapshot': () => whenGrows(({ snapshotIndex = 0 }) => snapshotIndex),
   'raft/members': () =>
     watchChanges(
       ({ members }: RaftView) => members,
@@ -84,7 +80,7 @@ function whenGrows(read: (view: RaftView) => number, applies?: (view: RaftView) 
   return (view) => grows(view) === true && (applies?.(view) ?? true);
 }
 
-function isLeader({ role }: RaftView): boolean {
+export function isLeader({ role }: RaftView): boolean {
   return role === 'leader';
 }
 

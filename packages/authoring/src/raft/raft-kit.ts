@@ -5,7 +5,7 @@ import { defineCheck, type Check } from '../checks/check.ts';
 import { areProcesses, serversOf, type Kit } from '../checks/kit.ts';
 import { DURATION, toMicros } from '../duration.ts';
 import type { NodeView, Role } from '../node-view.ts';
-import { raftMoments, raftMomentsOf } from './moments.ts';
+import { isLeader, raftMoments, raftMomentsOf } from './moments.ts';
 import { lastIndexOf } from './narration/words.ts';
 import { raftNarrator } from './narrator.ts';
 import { HARMS_OF_RAFT, PROPERTIES, PROPERTY_NAMES, type RaftProperty } from './properties.ts';
@@ -149,10 +149,6 @@ function checkOptions(options: RaftKitOptions): void {
 
 function readExposedView(state: any): RaftView | undefined {
   return state?.exposed?.raft;
-}
-
-function isLeader({ role }: RaftView): boolean {
-  return role === 'leader';
 }
 
 function isVotingFollower({ role, members }: RaftView, { id, name }: NodeView): boolean {

@@ -1,5 +1,7 @@
 /** Summarizes a node's Raft state for the table of logs in an HTML report. Never runs while fuzzing. */
+import { countLeading } from '@barksim/checkers/internal';
 import type { DurableView, Narrator, Replica, ReplicaLog } from '@barksim/sim-core';
+import { lastIndexOf, termAt } from './narration/words.ts';
 import type { RaftDiskView, KitOptions, RaftNode, RaftView } from './views.ts';
 
 export function replicaReader(kit: KitOptions): NonNullable<Narrator['replica']> {
@@ -19,20 +21,13 @@ export function replicaReader(kit: KitOptions): NonNullable<Narrator['replica']>
   };
 }
 
-function readLog(
-  { termOf = (entry) => entry.term }: KitOptions,
-  { log = [], firstIndex = 1, commitIndex = 0, snapshotIndex }: RaftView,
-  stored: RaftDiskView | undefined,
-  disk: DurableView,
-): ReplicaLog {
-  const termAt = (index: number): number | null => {
-    const entry = log[index - firstIndex] ?? null;
-    return entry === null ? null : termOf(entry);
-  };
-  const lastIndex = firstIndex + log.length - 1;
+function readLog(kit: KitOptions, view: RaftView, stored: RaftDiskView | undefined, disk: DurableView): ReplicaLog {
+  const { firstIndex = 1, commitIndex = 0, snapshotIndex } = view;
+  const termOf = (index: number): number | null => termAt(kit, view, index) ?? null;
+  const lastIndex = lastIndexOf(view);
   const spans: [term: number | null, lastIndex: number][] = [];
   for (let index = firstIndex; index <= lastIndex; index += 1) {
-    const term = termAt(index);
+    const term = termOf(index);
     const span = spans.at(-1);
     if (span?.[0] === term) span[1] = index;
     else spans.push([term, index]);
@@ -40,20 +35,9 @@ function readLog(
   const known = { firstIndex, spans, commitIndex, ...(snapshotIndex !== undefined && { snapshotIndex }) };
   if (stored?.termAt === undefined) return known;
   const covered = stored.snapshotIndex?.(disk) ?? -1;
-  const isStored = (index: number): boolean => index <= covered || stored.termAt!(disk, index) === termAt(index);
-  return { ...known, storedIndex: findLast(firstIndex, lastIndex, isStored) };
-}
-
-/**
- * Returns the last index for which `holds` is true, or `first - 1`. It uses binary search, because each call to `holds`
- * may parse a file. That works because a disk that has an entry also has the earlier ones (§5.3).
- */
-function findLast(first: number, last: number, holds: (index: number) => boolean): number {
-  let low = first - 1;
-  let high = last;
-  for (let middle = last; low < high; middle = Math.ceil((low + high) / 2)) {
-    if (holds(middle)) low = middle;
-    else high = middle - 1;
-  }
-  return low;
+  const isStored = (index: number): boolean => index <= covered || stored.termAt!(disk, index) === termOf(index);
+  // Each read may parse a file, so use binary search. A disk that has an entry also has the earlier ones (§5.3).
+  const { length } = view.log!;
+  const count = length > 0 && isStored(lastIndex) ? length : countLeading(length - 1, (at) => isStored(firstIndex + at));
+  return { ...known, storedIndex: firstIndex + count - 1 };
 }

@@ -4,6 +4,7 @@ import {
   MILLISECOND,
   shuffled,
   type Fault,
+  type FaultWindow,
   type Micros,
   type RandomStream,
   type Target,
@@ -147,13 +148,12 @@ function drawIdleAndLossy(drawing: Drawing): Fault[] {
 function drawSlowElections(drawing: Drawing): Fault[] {
   const { random, servers, timeoutMicros } = drawing;
   const window = drawWindow(drawing, 6, 12);
-  return servers.map((server) => ({
-    kind: 'slow-link',
-    extraMicros: limitDelay(drawing, random.int(timeoutMicros >> 1, 2 * timeoutMicros), window.until),
-    from: [server],
-    to: servers,
-    ...window,
-  }));
+  const drawDelay = (): Micros => limitDelay(drawing, random.int(timeoutMicros >> 1, 2 * timeoutMicros), window.until);
+  return slowEachServer(servers, drawDelay, window);
+}
+
+function slowEachServer(servers: readonly Target[], drawDelay: () => Micros, window: FaultWindow): Fault[] {
+  return servers.map((from) => ({ kind: 'slow-link', extraMicros: drawDelay(), from: [from], to: servers, ...window }));
 }
 
 /** The leader crashes. During the election, nodes crash and restart before the others notice. */
@@ -171,19 +171,10 @@ function drawQuickRestarts(drawing: Drawing): Fault[] {
 function drawRepeatedVotes(drawing: Drawing): Fault[] {
   const { random, servers, timeoutMicros } = drawing;
   const window = drawWindow(drawing, 4, 8);
-  const delays = servers.map((server): Fault => {
-    return {
-      kind: 'slow-link',
-      extraMicros: random.int(1, timeoutMicros >> 2),
-      from: [server],
-      to: servers,
-      ...window,
-    };
-  });
   return [
     { kind: 'partition', groups: [['leader'], servers], ...window },
     { kind: 'duplication', ppm: 800_000, spreadMicros: timeoutMicros >> 3, from: servers, to: servers, ...window },
-    ...delays,
+    ...slowEachServer(servers, () => random.int(1, timeoutMicros >> 2), window),
   ];
 }
 
@@ -245,13 +236,8 @@ function drawOverlaps(drawing: Drawing): Fault[] {
   const { at, until } = drawWindow(drawing, 4, 10);
   const cut = { at, until: Math.min(at + random.int(timeoutMicros, 3 * timeoutMicros), until) };
   const slow = servers.map((server): Fault => {
-    return {
-      kind: 'slow-disk',
-      nodes: [server],
-      extraMicros: random.int(timeoutMicros >> 5, timeoutMicros >> 1),
-      at,
-      until,
-    };
+    const extraMicros = random.int(timeoutMicros >> 5, timeoutMicros >> 1);
+    return { kind: 'slow-disk', nodes: [server], extraMicros, at, until };
   });
   return [{ kind: 'partition', groups: [['leader'], servers], ...cut }, ...slow];
 }

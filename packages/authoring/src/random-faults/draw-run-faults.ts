@@ -12,6 +12,7 @@ import {
 } from '@barksim/sim-core';
 import { drawsTriggers, drawTriggers } from './draw-triggers.ts';
 import { drawFailovers, FAILOVER_KINDS } from './failovers.ts';
+import type { FaultPlan } from './fault-plan.ts';
 import { supportsFault } from './fault-support.ts';
 import type { FaultTargets } from './fault-targets.ts';
 import { listFailovers } from './focused/client-failovers.ts';
@@ -21,13 +22,11 @@ import type { ActivityProfile } from './profile.ts';
 import { mixOf, mixOfBlackBoxes, takeTurn, type RunMix } from './run-mix.ts';
 import { drawScenarioSwarm } from './scenario-swarm.ts';
 import { pickSituations } from './situations.ts';
-import type { AllowedFaults, KnownProtocol } from './steering.ts';
+import type { KnownProtocol } from './steering.ts';
 import { CallTargeter } from './targeted-faults.ts';
 
 const RARE_MOMENTS_PER_RUN = 4;
-/**
- * The share of state machine runs that get rounds of faults, each of which forces a different majority to take over.
- */
+/** The share of state machine runs that get rounds of faults (see `drawRounds`). */
 const ROUNDS_PPM = 667_000;
 /** Caps `Plan.rounds` for Node.js processes, which are slow to boot, because each round of faults may restart nodes. */
 const MAX_PROCESS_ROUNDS = 30;
@@ -35,7 +34,7 @@ const MAX_PROCESS_ROUNDS = 30;
 const BLACK_BOX_TRIGGERS_PPM = 250_000;
 
 interface RunOptions {
-  readonly allowed: AllowedFaults;
+  readonly allowed: FaultPlan;
   readonly targets: FaultTargets;
   readonly profile: ActivityProfile;
   readonly protocol: KnownProtocol | undefined;
@@ -45,7 +44,7 @@ interface RunOptions {
 
 /** Returns a seed's fault strategy, such as a random mix of faults, or faults that target specific calls. */
 export function runMixOf(
-  allowed: AllowedFaults,
+  allowed: FaultPlan,
   seed: string,
   { replicated = [], areBlackBoxes }: Pick<FaultTargets, 'replicated' | 'areBlackBoxes'>,
 ): RunMix {
@@ -76,7 +75,7 @@ export function drawRunFaults(
   const timed = hasTimed ? drawTimedFaults(streams, mix, run) : [];
   if (protocol !== undefined && !isAlone && blackBoxSort !== 'failovers') {
     const situations = pickSituations(streams, protocol.situations, undefined);
-    timed.push(...situations.filter((faults) => faults.every(({ kind }) => allowed.allowsInKit(kind))).flat());
+    timed.push(...situations.filter((faults) => faults.every(({ kind }) => protocol.allows(kind))).flat());
   }
   return { timed, triggers, rounds };
 }
@@ -116,7 +115,7 @@ function drawTimedFaults(streams: RandomStreams, mix: RunMix, { allowed, targets
   return [...targeted, ...drawScenarioSwarm(streams, targets, { allowed, profile, targeter })];
 }
 
-function runTargetsOf(allowed: AllowedFaults, targets: FaultTargets, profile: ActivityProfile): FocusOptions {
+function runTargetsOf(allowed: FaultPlan, targets: FaultTargets, profile: ActivityProfile): FocusOptions {
   // A program that survives a crash survives a kill too.
   const impliesKills = allowed.draws('crash') && !allowed.excludes('kill');
   return {
@@ -137,7 +136,7 @@ function runTargetsOf(allowed: AllowedFaults, targets: FaultTargets, profile: Ac
 }
 
 /** Cycles through the types of failover run that the scenario supports. `place` counts the earlier failover runs. */
-function drawFailoverRun(random: RandomStream, place: number, allowed: AllowedFaults, targets: FocusOptions): Fault[] {
+function drawFailoverRun(random: RandomStream, place: number, allowed: FaultPlan, targets: FocusOptions): Fault[] {
   if (targets.areBlackBoxes === true)
     return drawOutageChains(random, place, {
       ...targets,
@@ -153,11 +152,11 @@ function drawFailoverRun(random: RandomStream, place: number, allowed: AllowedFa
   return draw(random, turn);
 }
 
-function drawBlackBoxTimeout(random: RandomStream, allowed: AllowedFaults): Micros {
+function drawBlackBoxTimeout(random: RandomStream, allowed: FaultPlan): Micros {
   return random.pick(allowed.timeoutsOf(allowed.steering!.describeBlackBoxes()));
 }
 
-function drawBlackBoxTriggers(random: RandomStream, allowed: AllowedFaults, targets: FaultTargets): Trigger[] {
+function drawBlackBoxTriggers(random: RandomStream, allowed: FaultPlan, targets: FaultTargets): Trigger[] {
   const { servers } = targets;
   const { moments, rareMoments, progress, minUptimeMicros } = allowed.steering!.describeBlackBoxes();
   const rare = shuffled(random, rareMoments).slice(0, RARE_MOMENTS_PER_RUN);

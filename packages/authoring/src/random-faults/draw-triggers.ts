@@ -65,8 +65,6 @@ interface Drawing extends TriggerOptions {
   readonly random: RandomStream;
 }
 
-type Response = Pick<Trigger, 'fault' | 'lastsMicros'>;
-
 interface Action {
   readonly kind: FaultKind;
   readonly weight: number;
@@ -194,7 +192,7 @@ export function drawTriggers(random: RandomStream, options: TriggerOptions): Tri
   ];
 }
 
-function drawResponse(drawing: Drawing, { kind, draw, drawLength }: Action): Response {
+function drawResponse(drawing: Drawing, { kind, draw, drawLength }: Action): Pick<Trigger, 'fault' | 'lastsMicros'> {
   const fault = { kind, ...draw(drawing) } as TriggeredFault;
   return { fault, lastsMicros: drawLength?.(drawing) ?? drawShare(drawing, 1, 4) };
 }

@@ -6,16 +6,13 @@
  */
 import type { Fault, Micros, NodeId, RandomStream, RandomStreams } from '@barksim/sim-core';
 import { MILLISECOND, shuffled, targetsOf } from '@barksim/sim-core';
+import type { SwarmOptions } from './draw-swarm-faults.ts';
 import { BUILT_IN_KINDS } from './kinds/built-in.ts';
 import type { DrawableKind } from './kinds/generator.ts';
 
-export interface ChainOptions {
-  readonly nodeCount: number;
-  readonly decisiveMicros: readonly Micros[];
+export interface ChainOptions extends SwarmOptions {
   /** No fault starts after this time. */
   readonly latestMicros: Micros;
-  /** Every fault kind available to the scenario. Default: the built-in kinds. */
-  readonly definitions?: readonly DrawableKind[];
   /** The kinds enabled in this run. */
   readonly kinds: ReadonlySet<DrawableKind>;
   /**

@@ -1,24 +1,25 @@
 /** Tailors the random faults to a scenario, based on its `faults` option and what its nodes did in a fault-free run. */
 import type { Fault, FaultDefinition, FaultKind, NodeId, RandomStreams } from '@barksim/sim-core';
-import { DATAGRAM_FAULTS } from './default-faults.ts';
 import { drawSwarmFaults, type SwarmException } from './draw-swarm-faults.ts';
+import type { FaultPlan } from './fault-plan.ts';
 import { supportsFault } from './fault-support.ts';
 import type { FaultTargets } from './fault-targets.ts';
 import { builtInKind } from './kinds/built-in.ts';
 import { hasFeature } from './kinds/drawing.ts';
 import { drawKind } from './kinds/generator.ts';
 import type { ActivityProfile } from './profile.ts';
-import type { AllowedFaults } from './steering.ts';
 import type { CallTargeter } from './targeted-faults.ts';
 
 interface SwarmScenario {
-  readonly allowed: AllowedFaults;
+  readonly allowed: FaultPlan;
   readonly profile: ActivityProfile;
   readonly targeter: CallTargeter | undefined;
 }
 
 const ONLY_DATE_PPM = 330_000;
 const ONE_GROUP_PPM = 500_000;
+/** TCP hides these faults from programs, so they're only on by default for processes that use UDP. */
+const DATAGRAM_FAULTS: readonly FaultKind[] = ['loss', 'duplication', 'reorder'];
 /** Faults that only affect the wall clock, and don't change when timers fire. */
 const WALL_CLOCK_KINDS: readonly FaultKind[] = ['clock-step', 'clock-slew', 'leap-second'];
 
@@ -67,7 +68,7 @@ function exceptionFor(
   const { allowed, profile, targeter } = scenario;
   const { servers, groups, versions, hasCapacity } = targets;
   const kind = definition.kind as FaultKind;
-  if (!isInSwarm(kind, targets, scenario)) return false;
+  if (!isInSwarm(kind, targets, scenario) || (kind === 'restart-as' && versions.length === 0)) return false;
   const supporting = servers.filter((id) => supportsFault(targets, id, kind));
   if (supporting.length === 0) return false;
   const writers = profile.diskUsers.flatMap((group) => groups[group] ?? []).filter((id) => supporting.includes(id));
@@ -76,7 +77,6 @@ function exceptionFor(
     kind === 'call-fault' ? { draw: ({ random, at }) => targeter!.drawOne(random, at) } : {};
   if (allowed.namesKinds || allowed.isDefault) return { ...usual, frequency: 'often', servers: supporting };
   // The scenario asked for all kinds, so only skip the ones that can't apply to it.
-  if (kind === 'restart-as') return versions.length > 0 && usual;
   if (kind === 'slow-service' || kind === 'lost-workers') return hasCapacity && usual;
   if (definition.damagesDurable?.({}) === true && allowed.mostDamaged(servers) === 0) return false;
   return definition.family === 'disks' ? { servers: writers } : usual;

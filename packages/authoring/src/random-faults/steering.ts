@@ -1,28 +1,8 @@
-/** The interfaces through which scenario options, protocol kits (such as `raftKit`) and services tune random faults. */
+/** The interfaces through which protocol kits (such as `raftKit`) and services tune random faults. */
 import type { FaultKind, Micros, NodeId } from '@barksim/sim-core';
 import type { TriggerMoment, TriggerOptions } from './draw-triggers.ts';
 import type { FaultTargets } from './fault-targets.ts';
-import type { DrawableKind } from './kinds/generator.ts';
-import type { ActivityProfile } from './profile.ts';
 import type { Situation } from './situations.ts';
-import type { TargetingOptions } from './targeted-faults.ts';
-
-/** The parts of the `faults` option that affect random faults. See `FaultPlan` for what each member means. */
-export interface AllowedFaults {
-  readonly definitions: readonly DrawableKind[];
-  readonly steering: FaultSteering | undefined;
-  readonly isDefault: boolean;
-  readonly namesKinds: boolean;
-  readonly limitsImpairment: boolean;
-  draws(kind: FaultKind): boolean;
-  excludes(kind: FaultKind): boolean;
-  allowsInKit(kind: FaultKind): boolean;
-  mostDamaged(servers: readonly NodeId[]): number;
-  timeoutsOf(profile: Pick<ActivityProfile, 'timeouts'>): readonly Micros[];
-  decisiveMicros(targets: FaultTargets, profile: ActivityProfile): readonly Micros[];
-}
-
-export type RunTargets = FaultTargets & TargetingOptions;
 
 /** Hints from the `services` package about which faults are worth injecting into processes and real servers. */
 export interface FaultSteering {
@@ -34,7 +14,7 @@ export interface FaultSteering {
 }
 
 /** Protocol-specific fault settings: the events that should trigger faults, and scripted fault combinations. */
-export interface KnownProtocol extends TriggerOptions {
+export interface KnownProtocol extends Required<TriggerOptions> {
   readonly situations: readonly Situation<undefined>[];
 }
 

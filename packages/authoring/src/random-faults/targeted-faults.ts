@@ -21,6 +21,7 @@ import {
   type NodeId,
   type RandomStream,
 } from '@barksim/sim-core';
+import type { FaultTargets } from './fault-targets.ts';
 import type { ActivityProfile, ProfiledCall } from './profile.ts';
 
 /** The number of runs over which to spread all combinations of call and fault. Large services need more. */
@@ -68,30 +69,19 @@ const VARIANTS: readonly Variant[] = [
 /** The ways to disrupt a follow-up call, such as a retry, after a first call has been disrupted. */
 const SECOND_ACTIONS: readonly CallAction[] = ['fail', 'fail', 'fail', 'lose-reply', 'delay', 'crash'];
 
-export interface TargetingOptions {
+/** Only the `servers` may be stopped or sent a made-up response. */
+export interface TargetingOptions extends Pick<FaultTargets, 'groups' | 'servers' | 'endMicros'> {
   readonly profile: Pick<ActivityProfile, 'calls' | 'timeouts' | 'work' | 'diskUsers'>;
-  /** The nodes in each group. */
-  readonly groups: Readonly<Record<string, readonly NodeId[]>>;
-  /** The nodes under test. Only these may be stopped or sent a made-up response. */
-  readonly servers: readonly NodeId[];
   /** The actions that the scenario allows for stopping a node. */
   readonly stops: readonly CallAction[];
   /** The status codes that a proxy can respond with. Must not be empty if any call is `proxied`. */
   readonly proxyCodes: readonly number[];
   /** Whether a fault must say in advance which node it stops, so that a limit on impaired nodes can be enforced. */
   readonly stopsKnownNodes: boolean;
-  /** All faults end by this time. */
-  readonly endMicros: Micros;
 }
 
 interface CallTarget extends Variant {
   readonly call: ProfiledCall;
-}
-
-/** The period in which a `call-fault` waits for the call that it targets. */
-interface Window {
-  readonly at: Micros;
-  readonly until: Micros;
 }
 
 export class CallTargeter {
@@ -105,8 +95,7 @@ export class CallTargeter {
     this.#options = options;
     const { cheap, costly } = MAX_TARGETS_PER_RUN;
     this.#maxTargets = Math.min(Math.max(Math.floor(options.profile.work / WORK_PER_TARGET), cheap), costly);
-    const whole = { at: 0, until: options.endMicros };
-    const calls = options.profile.calls.filter((call) => countIn(whole, call) > 0 && this.#callersOf(call).length > 0);
+    const calls = options.profile.calls.filter((call) => this.#countAfter(0, call) > 0 && this.#callersOf(call).length > 0);
     this.#targets = calls.flatMap((call) =>
       VARIANTS.flatMap(({ actions, ...variant }) => {
         const possible = actions.filter((action) => this.#isPossible(call, action));
@@ -146,12 +135,11 @@ export class CallTargeter {
     const calls = this.#acknowledged;
     if (calls.length === 0 || targetedRun % period !== place) return [];
     const first = Number(((targetedRun / period) * BigInt(count)) % BigInt(calls.length));
-    const whole = { at: 0, until: this.#options.endMicros };
     return Array.from({ length: count }, (_, position) => {
       const call = calls[(first + position) % calls.length]!;
       const callees = this.#calleesOf(call);
       return {
-        ...this.#draw(random, { call, actions: ['crash-callee'] }, whole),
+        ...this.#draw(random, { call, actions: ['crash-callee'] }),
         callees: this.#options.stopsKnownNodes ? [random.pick(callees)] : callees,
       };
     });
@@ -162,14 +150,14 @@ export class CallTargeter {
     const round = targetedRun / runs;
     const place = Number(targetedRun % runs);
     const order = shuffled(new SeededStreams(`round ${round}`).stream('aims'), this.#targets);
-    const whole = { at: 0, until: this.#options.endMicros };
     order.sort(
       (left, right) => rankOf(left) - rankOf(right) || Number(left.call.onlyReads) - Number(right.call.onlyReads),
     );
     return splitIntoRuns(order, this.#maxTargets)[place]!.flatMap((target): CallFault[] => {
-      const first = this.#draw(random, target, whole);
+      const first = this.#draw(random, target);
+      const { nodes, at, until } = first;
       if (target.failsNext)
-        return [first, { kind: 'call-fault', nodes: first.nodes, action: 'fail', follows: 'any-call', ...whole }];
+        return [first, { kind: 'call-fault', nodes, action: 'fail', follows: 'any-call', at, until: until! }];
       if (round % 2n === 0n) return [first.action === 'answer' ? repeated(random, first) : first];
       return [repeated(random, first), ...this.#drawSecond(random, target.call, first)];
     });
@@ -179,7 +167,12 @@ export class CallTargeter {
   drawOne(random: RandomStream, at: Micros): CallFault[] {
     if (this.#targets.length === 0) return [];
     const target = random.pick(this.#targets);
-    return [repeated(random, { ...this.#draw(random, target, { at, until: this.#options.endMicros }), occurrence: 1 })];
+    return [repeated(random, { ...this.#draw(random, target, at), occurrence: 1 })];
+  }
+
+  /** Counts the calls from just after `at` until the faults end. Calls made at boot come before any fault. */
+  #countAfter(at: Micros, { times }: ProfiledCall): number {
+    return times.filter((time) => time > at && time < this.#options.endMicros).length;
   }
 
   #callersOf({ group }: ProfiledCall): readonly NodeId[] {
@@ -202,7 +195,7 @@ export class CallTargeter {
     return isServer || !(call.medium === 'file' || action === 'answer');
   }
 
-  #draw(random: RandomStream, { call, actions, awaitsOther, isLong }: CallTarget, window: Window): CallFault {
+  #draw(random: RandomStream, { call, actions, awaitsOther, isLong }: CallTarget, at: Micros = 0): CallFault {
     const effects = actions.flatMap((action): Pick<CallFault, 'action' | 'code'>[] =>
       action === 'answer' ? this.#options.proxyCodes.map((code) => ({ action, code })) : [{ action }],
     );
@@ -210,7 +203,7 @@ export class CallTargeter {
     const { action } = effect;
     const others = this.#options.profile.calls.filter((other) => other !== call && other.medium === call.medium);
     const nodes = this.#drawCallers(random, call, action);
-    const callCount = Math.ceil((countIn(window, call) * nodes.length) / this.#callersOf(call).length);
+    const callCount = Math.ceil((this.#countAfter(at, call) * nodes.length) / this.#callersOf(call).length);
     // Favor early calls: the fault needs time to take effect, and this run may make fewer calls than the profile shows.
     const occurrence = Math.min(random.int(1, callCount || 1), random.int(1, callCount || 1));
     return {
@@ -221,7 +214,8 @@ export class CallTargeter {
       ...(awaitsOther && others.length > 0 && { awaits: random.pick(others).kind }),
       occurrence,
       ...(isLong ? this.#drawLongDuration(random) : this.#drawDuration(random, call, action)),
-      ...window,
+      at,
+      until: this.#options.endMicros,
     };
   }
 
@@ -306,9 +300,4 @@ function rankOf({ call, actions, isEarly, failsNext }: CallTarget): number {
   if (call.isCommit === true && actions.includes('lose-reply')) return -1;
   if (isEarly) return 0;
   return failsNext ? 1 : 2;
-}
-
-/** Counts the calls strictly inside the window, which leaves out those made at boot, before faults start. */
-function countIn({ at, until }: Window, { times }: ProfiledCall): number {
-  return times.filter((time) => time > at && time < until).length;
 }

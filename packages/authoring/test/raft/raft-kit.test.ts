@@ -57,6 +57,17 @@ it('the kit cuts the leader off from the other servers, and only uses fault kind
   expect(faults).toContainEqual(expect.objectContaining({ groups: [['leader'], [0, 1, 2]] }));
 });
 
+it('the kit does not crash servers that `faults.on` leaves out', () => {
+  const scenario = defineScenario({
+    name: 'spared',
+    nodes: { n: [3, usurper], other: usurper },
+    checks: [raftKit({ group: 'n', view: (state) => state, electionTimeout: '100ms' })],
+    faults: { kinds: ['crash'], on: ['other'] },
+  });
+  const crashed = faultsOf(scenario).flatMap((fault) => (fault.kind === 'crash' ? fault.nodes : []));
+  expect(new Set(crashed)).toEqual(new Set([3]));
+});
+
 it('the kit does not restart diskless nodes', () => {
   const countRestarts = (kit: Partial<RaftKitOptions>) =>
     faultsOf(scenarioWith(['crash'], kit)).filter((fault) => fault.kind === 'crash' && fault.until === fault.at + 1)
@@ -83,7 +94,7 @@ it('a view that never returns anything is an error', () => {
 it('a TCP segment is named after its first message', () => {
   const kit = raftKit({ group: 'n', view: (state) => state, message: ({ json }) => json })(() => undefined).kit!;
   const segment = { type: 'data', connection: 1, to: 'server', bytes: '{"type":"vote","term":2,"granted":true}\n' };
-  expect(kit.narrate([0, 1]).message!(segment)).toBe('vote of term 2');
+  expect(kit.narrate([0, 1]).message!(segment)).toBe('vote for term 2');
 });
 
 it('stories describe terms, votes and entries', () => {

@@ -1,4 +1,5 @@
 import {
+  learnAndDraw,
   MILLISECOND,
   SECOND,
   SeededStreams,
@@ -46,6 +47,21 @@ const ticking: AnyProgram = {
   onMessage() {},
   onTimer: (_state, _timer, host) => void host.after(5 * MILLISECOND, { type: 'Tick' }),
 };
+
+function faultsDrawn(kind: Fault['kind']): Fault[] {
+  const scenario = defineScenario({ name: 'short', nodes: { n: [3, ticking] }, duration: '1s', faults: [kind] });
+  return Array.from({ length: 20 }, (_, seed) => learnAndDraw(scenario, `${seed}`).faults).flat();
+}
+
+it('disk errors fit into a run that is too short for a restart', () => {
+  const faults = faultsDrawn('write-errors');
+  expect(faults).not.toEqual([]);
+  expect(faults.filter((fault) => fault.at < 0 || ('until' in fault && fault.until! <= fault.at))).toEqual([]);
+});
+
+it('restart-as is not drawn if there is no version to start', () => {
+  expect(faultsDrawn('restart-as')).toEqual([]);
+});
 
 function worldWith(faults: readonly Fault[], limits: readonly ImpairmentLimit[]): World {
   const scenario = defineScenario({

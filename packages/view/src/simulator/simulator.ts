@@ -32,7 +32,7 @@ export interface DifferentRun {
 }
 
 export interface OpenBranch extends OpenRun {
-  /** What was changed from the original run, such as `without n1's vote request of term 2 to n3`. */
+  /** What was changed from the original run, such as `without n1's vote request for term 2 to n3`. */
   readonly description: string;
   /** The description, followed by the outcome, such as `no violation; n2 becomes leader of term 2`. */
   readonly sentence: string;

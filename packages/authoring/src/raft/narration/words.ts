@@ -37,18 +37,18 @@ export function describeNode(kit: KitOptions, view: RaftView): string {
 }
 
 export function describeMessage(view: RaftMessageView, type: string): string {
-  const ofTerm = `of term ${view.term}`;
+  const forTerm = `for term ${view.term}`;
   switch (view.type) {
     case 'request-vote':
-      return `vote request ${ofTerm}`;
+      return `vote request ${forTerm}`;
     case 'vote':
-      return `${view.granted ? 'vote' : 'refused vote'} ${ofTerm}`;
+      return `${view.granted ? 'vote' : 'refused vote'} ${forTerm}`;
     case 'append-entries':
-      return `AppendEntries ${ofTerm} after entry ${view.prevLogIndex}`;
+      return `AppendEntries ${forTerm} after entry ${view.prevLogIndex}`;
     case 'append-reply':
-      if (view.success && view.matchIndex === null) return `ack ${ofTerm}`;
-      return view.success ? `ack ${ofTerm} up to entry ${view.matchIndex}` : `rejection ${ofTerm}`;
+      if (view.success && view.matchIndex === null) return `ack ${forTerm}`;
+      return view.success ? `ack ${forTerm} up to entry ${view.matchIndex}` : `rejection ${forTerm}`;
     default:
-      return `${type} ${ofTerm}`;
+      return `${type} ${forTerm}`;
   }
 }

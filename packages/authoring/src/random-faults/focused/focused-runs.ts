@@ -29,13 +29,12 @@ import {
   type RandomStream,
 } from '@barksim/sim-core';
 import { onNodesWith } from '../draw-swarm-faults.ts';
-import type { Dependency, LongTimers } from '../fault-targets.ts';
-import { builtInKind } from '../kinds/built-in.ts';
+import type { Dependency, FaultTargets, LongTimers } from '../fault-targets.ts';
 import type { SwarmCluster } from '../kinds/drawing.ts';
 import { drawKind, type DrawableKind } from '../kinds/generator.ts';
 import type { ProfiledCall } from '../profile.ts';
 import type { Turn } from '../run-mix.ts';
-import type { RunTargets } from '../steering.ts';
+import type { TargetingOptions } from '../targeted-faults.ts';
 import { FIRST_OUTAGE_MICROS, planFirstOutage, planOutages } from './lasting-outage.ts';
 
 /** Failure situations that each get a run to themselves, with no unrelated faults. Seeds cycle through this list. */
@@ -61,6 +60,7 @@ const FIRST_DEPENDENCY: Partial<Record<Focus, number>> = { 'long-outage': 2, 'st
 
 const MAX_ABORTED_UPLOADS = 12;
 const MAX_SLOW_CALLS = 24;
+const DELAYS = ['delay', 'delay-reply', 'delay-reply'] as const;
 /** Caps the delay of a slow call, so that it rarely hits a timeout that the profiling run didn't reveal. */
 const MAX_DELAY_MICROS: Micros = 900 * MILLISECOND;
 export const RESTART_MICROS: Micros = 50 * MILLISECOND;
@@ -69,7 +69,7 @@ const SLEW_PPM = 3_000;
 /** The `stalls` fault's base duration (`least`), and the maximum time added so that long timers can fire (`most`). */
 const STALLS_MICROS = { least: 30 * SECOND, most: 5 * MINUTE };
 
-export interface FocusOptions extends RunTargets, Pick<SwarmCluster, 'trustsMonotonicClocks'> {
+export interface FocusOptions extends FaultTargets, TargetingOptions, Pick<SwarmCluster, 'trustsMonotonicClocks'> {
   readonly dependencies: readonly Dependency[];
   readonly definitions: readonly DrawableKind[];
   /** Whether the scenario's random faults may include this kind. */
@@ -115,7 +115,7 @@ export function drawFocusedRun(random: RandomStream, run: FocusedRun, options: F
  */
 function drawDualStack(random: RandomStream, options: FocusOptions, { turn }: FocusedRun): readonly Fault[] {
   if (turn === 0 || !options.draws('dual-stack') || !random.chance(500_000)) return [];
-  return drawKind(findKind('dual-stack', options), { random, cluster: options, at: 0, until: options.endMicros });
+  return generate('dual-stack', random, options);
 }
 
 /** Returns a time at which connections are open, and most workload steps haven't started. */
@@ -168,9 +168,7 @@ function drawDeadConnections(random: RandomStream, options: FocusOptions): Fault
   return options.dependencies.flatMap(({ nodes: peers, callers }) => {
     const servers = callers.filter((node) => options.servers.includes(node));
     if (servers.length === 0) return [];
-    const window = { at: drawEarlyTime(random, options), until: options.endMicros };
-    const cluster = { ...options, servers };
-    const drawn = drawKind(findKind('dead-connection', options), { random, cluster, ...window });
+    const drawn = generate('dead-connection', random, { ...options, servers }, drawEarlyTime(random, options));
     return drawn.map((fault) => ({ ...fault, peers }));
   });
 }
@@ -180,7 +178,7 @@ function drawDeadConnections(random: RandomStream, options: FocusOptions): Fault
  * after an aborted upload can be compared with its normal behavior.
  */
 function drawAbortedUploads(random: RandomStream, options: FocusOptions): CallFault[] {
-  const { profile, groups, servers, draws, endMicros } = options;
+  const { profile, groups, servers, draws } = options;
   if (!draws('call-fault')) return [];
   const uploads = profile.calls
     .filter(({ uploadBytes }) => uploadBytes !== undefined)
@@ -188,16 +186,7 @@ function drawAbortedUploads(random: RandomStream, options: FocusOptions): CallFa
     .flatMap(occurrencesOf);
   return shuffled(random, uploads)
     .slice(0, Math.min(MAX_ABORTED_UPLOADS, Math.ceil(uploads.length / 2)))
-    .map(({ call, occurrence }) => ({
-      kind: 'call-fault',
-      nodes: groups[call.group]!,
-      call: call.kind,
-      action: 'abort',
-      occurrence,
-      durationMicros: random.int(MILLISECOND, 20 * MILLISECOND),
-      at: 0,
-      until: endMicros,
-    }));
+    .map((upload) => faultOn(upload, 'abort', random.int(MILLISECOND, 20 * MILLISECOND), options));
 }
 
 /**
@@ -232,7 +221,8 @@ function drawOutage(
 }
 
 /** Delays many requests and replies, each by less than its timeout, so that calls overtake each other. */
-function drawSlowCalls(random: RandomStream, { profile, groups, testGroup, endMicros }: FocusOptions): CallFault[] {
+function drawSlowCalls(random: RandomStream, options: FocusOptions): CallFault[] {
+  const { profile, groups, testGroup } = options;
   const sharePpm = random.pick([200_000, 400_000]);
   const calls = profile.calls.filter(
     ({ medium, group }) => (medium === 'proxied' || medium === 'stream') && (groups[group] ?? []).length > 0,
@@ -247,39 +237,32 @@ function drawSlowCalls(random: RandomStream, { profile, groups, testGroup, endMi
   );
   return shuffled(random, slow)
     .slice(0, MAX_SLOW_CALLS)
-    .map(({ call, occurrence }) => ({
-      kind: 'call-fault',
-      nodes: groups[call.group]!,
-      call: call.kind,
-      action: random.pick(['delay', 'delay-reply', 'delay-reply'] as const),
-      occurrence,
-      durationMicros: drawDelay(random, call),
-      at: 0,
-      until: endMicros,
-    }));
+    .map((each) => faultOn(each, random.pick(DELAYS), drawDelay(random, each.call), options));
 }
 
 /** Slows file I/O and calls, so that an HTTP body can arrive and its connection close before the program reads it. */
 function drawSlowSinks(random: RandomStream, options: FocusOptions): Fault[] {
   const slowCalls = drawSlowCalls(random, options);
   if (slowCalls.length === 0) return [];
-  const drawing = { random, cluster: options, at: 0, until: options.endMicros };
-  const added = (['slow-thread-pool', 'no-keep-alive'] as const).flatMap((kind) => {
-    if (!options.draws(kind)) return [];
-    const definition = findKind(kind, options);
-    return drawKind(definition, drawing).flatMap((fault) => onNodesWith(definition.needs!, fault, options));
+  const added = (['slow-thread-pool', 'no-keep-alive'] as const).filter(options.draws).flatMap((kind) => {
+    const { needs } = findKind(kind, options);
+    return generate(kind, random, options).flatMap((fault) => onNodesWith(needs!, fault, options));
   });
   return [...slowCalls, ...added];
 }
 
 /** Deploys while slow calls keep requests in flight. Normal requests are so short that a deploy rarely hits one. */
 function drawBusyDeploy(random: RandomStream, options: FocusOptions, { turn }: FocusedRun): Fault[] {
-  const { deployed = [], endMicros } = options;
+  const { deployed = [] } = options;
   const slowCalls = drawSlowCalls(random, options);
   if (deployed.length === 0 || slowCalls.length === 0) return [];
   const cluster = { ...options, deployed: [deployed[turn % deployed.length]!] };
-  const at = drawEarlyTime(random, options);
-  return [...slowCalls, ...drawKind(builtInKind('deploy'), { random, cluster, at, until: endMicros })];
+  return [...slowCalls, ...generate('deploy', random, cluster, drawEarlyTime(random, options))];
+}
+
+/** Runs a kind's usual generator, for a fault that lasts until all faults end. */
+function generate(kind: FaultKind, random: RandomStream, cluster: FocusOptions, at: Micros = 0): readonly Fault[] {
+  return drawKind(findKind(kind, cluster), { random, cluster, at, until: cluster.endMicros });
 }
 
 function findKind(name: FaultKind, { definitions }: FocusOptions): DrawableKind {
@@ -288,6 +271,16 @@ function findKind(name: FaultKind, { definitions }: FocusOptions): DrawableKind 
 
 function occurrencesOf(call: ProfiledCall): { call: ProfiledCall; occurrence: number }[] {
   return call.times.filter((time) => time > 0).map((_, index) => ({ call, occurrence: index + 1 }));
+}
+
+function faultOn(
+  { call, occurrence }: { call: ProfiledCall; occurrence: number },
+  action: CallFault['action'],
+  durationMicros: Micros,
+  { groups, endMicros: until }: FocusOptions,
+): CallFault {
+  const nodes = groups[call.group]!;
+  return { kind: 'call-fault', nodes, call: call.kind, action, occurrence, durationMicros, at: 0, until };
 }
 
 function drawDelay(random: RandomStream, { timeouts }: ProfiledCall): Micros {

@@ -3,19 +3,11 @@ import { FAULT_DEFINITIONS, type FaultDefinition, type FaultKind } from '@barksi
 import { CLOCKS } from './clocks.ts';
 import { DISKS } from './disks.ts';
 import type { DrawableKind, Generators } from './generator.ts';
-import { CONNECTIONS, LINKS, PARTITIONS } from './network.ts';
+import { NETWORK } from './network.ts';
 import { PROCESSES } from './processes.ts';
 import { PROGRAMS } from './programs.ts';
 
-const GENERATORS: Generators = {
-  ...PARTITIONS,
-  ...LINKS,
-  ...CONNECTIONS,
-  ...PROCESSES,
-  ...DISKS,
-  ...CLOCKS,
-  ...PROGRAMS,
-};
+const GENERATORS: Generators = { ...NETWORK, ...PROCESSES, ...DISKS, ...CLOCKS, ...PROGRAMS };
 
 export const BUILT_IN_KINDS: readonly DrawableKind[] = FAULT_DEFINITIONS.map(withGenerator);
 

@@ -43,26 +43,10 @@ export const DISKS: Generators = {
       return [{ ...fault, capacityBytes: BLOCK_BYTES * random.int(1, random.pick([8, 64])) }];
     },
   },
-  'read-errors': {
-    drawFields(drawing) {
-      const nodes = drawServers(drawing);
-      const ppm = drawing.random.pick([5_000, 100_000]);
-      return { nodes, ppm, ...endBeforeRestarts(drawing) };
-    },
-  },
-  'write-errors': {
-    drawFields(drawing) {
-      const nodes = drawServers(drawing);
-      const ppm = drawing.random.pick([5_000, 100_000, 1_000_000]);
-      return { nodes, ppm, ...endBeforeRestarts(drawing) };
-    },
-  },
-  'misdirected-read': {
-    drawFields: (drawing) => ({ nodes: [drawServerId(drawing)], ppm: drawing.random.pick([5_000, 50_000]) }),
-  },
-  'misdirected-write': {
-    drawFields: (drawing) => ({ nodes: [drawServerId(drawing)], ppm: drawing.random.pick([5_000, 50_000]) }),
-  },
+  'read-errors': { drawFields: (drawing) => drawErrors(drawing, [5_000, 100_000]) },
+  'write-errors': { drawFields: (drawing) => drawErrors(drawing, [5_000, 100_000, 1_000_000]) },
+  'misdirected-read': { drawFields: drawMisdirection },
+  'misdirected-write': { drawFields: drawMisdirection },
   'partial-sync': { draw: (drawing) => drawWithPowerLosses('partial-sync', drawing) },
   'torn-write': { draw: (drawing) => drawWithPowerLosses('torn-write', drawing) },
   'reordered-writes': { draw: (drawing) => drawWithPowerLosses('reordered-writes', drawing) },
@@ -91,6 +75,14 @@ export const DISKS: Generators = {
   },
 };
 
+function drawErrors(drawing: FaultDrawing, ppms: readonly number[]) {
+  return { nodes: drawServers(drawing), ppm: drawing.random.pick(ppms), ...endBeforeRestarts(drawing) };
+}
+
+function drawMisdirection(drawing: FaultDrawing) {
+  return { nodes: [drawServerId(drawing)], ppm: drawing.random.pick([5_000, 50_000]) };
+}
+
 /** Draws a fault that only matters if power is lost, plus up to two power losses while it's active. */
 function drawWithPowerLosses(
   kind: 'partial-sync' | 'torn-write' | 'reordered-writes' | 'sync-lies',
@@ -109,11 +101,12 @@ function drawWithPowerLosses(
 
 /**
  * Shifts the fault so that it ends at least a second before `endMicros`. By default, a program that exits on a disk
- * error restarts a second later, so it's running again by `endMicros`.
+ * error restarts a second later, so it's running again by `endMicros`. If there's no time for that, the fault stays.
  */
 function endBeforeRestarts({ at, until, cluster }: FaultDrawing): { at: Micros; until: Micros } {
   const latest = cluster.endMicros - SECOND;
   const length = Math.min(until - at, Math.floor(latest / 2));
+  if (length <= 0) return { at, until };
   const start = Math.min(at, latest - length);
   return { at: start, until: start + length };
 }

@@ -95,6 +95,9 @@ function drawSeveral(drawing: FaultDrawing, draw: (drawing: FaultDrawing) => Tar
 
 /** Picks either all nodes or all servers. */
 export function drawEveryNode({ random, cluster }: FaultDrawing): NodeId[] {
-  if (!random.chance(400_000)) return [...cluster.servers];
-  return Array.from({ length: cluster.nodeCount }, (_, node) => node);
+  return random.chance(400_000) ? allNodes(cluster) : [...cluster.servers];
+}
+
+export function allNodes({ nodeCount }: Pick<SwarmCluster, 'nodeCount'>): NodeId[] {
+  return Array.from({ length: nodeCount }, (_, node) => node);
 }

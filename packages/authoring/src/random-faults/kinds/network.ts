@@ -9,10 +9,11 @@ import {
   type RandomStream,
   type Target,
 } from '@barksim/sim-core';
-import { drawEveryNode, drawNode, drawNodes, drawServer, drawServerId, type FaultDrawing } from './drawing.ts';
+import type { FaultDrawing } from './drawing.ts';
+import { allNodes, drawEveryNode, drawNode, drawNodes, drawServer, drawServerId } from './drawing.ts';
 import type { Generators } from './generator.ts';
 
-export const PARTITIONS: Generators = {
+const PARTITIONS: Generators = {
   partition: {
     frequency: 'often',
     drawFields(drawing) {
@@ -27,9 +28,7 @@ export const PARTITIONS: Generators = {
   isolation: {
     drawFields(drawing) {
       const { random, cluster } = drawing;
-      const clients = Array.from({ length: cluster.nodeCount }, (_, node) => node).filter(
-        (node) => !cluster.servers.includes(node),
-      );
+      const clients = allNodes(cluster).filter((node) => !cluster.servers.includes(node));
       const except = clients.length > 0 && random.chance(300_000) ? { except: clients } : {};
       return { nodes: drawNodes(drawing), ...except, ...drawPartitionWindow(drawing) };
     },
@@ -64,19 +63,13 @@ export const PARTITIONS: Generators = {
         : [partition];
     },
   },
-  'chain-partition': {
-    drawFields(drawing) {
-      const nodes = shuffled(drawing.random, drawEveryNode(drawing));
-      return { nodes, ...drawPartitionWindow(drawing) };
-    },
-  },
-  'ring-partition': {
-    drawFields(drawing) {
-      const nodes = shuffled(drawing.random, drawEveryNode(drawing));
-      return { nodes, ...drawPartitionWindow(drawing) };
-    },
-  },
+  'chain-partition': { drawFields: drawNeighbors },
+  'ring-partition': { drawFields: drawNeighbors },
 };
+
+function drawNeighbors(drawing: FaultDrawing) {
+  return { nodes: shuffled(drawing.random, drawEveryNode(drawing)), ...drawPartitionWindow(drawing) };
+}
 
 /** Picks the options common to all partitions. Some partitions heal link by link, starting halfway to `until`. */
 function drawPartitionWindow({ random, at, until }: FaultDrawing) {
@@ -92,7 +85,7 @@ const DRAWN_SHAPES: readonly DelayShape[] = [
   { kind: 'exponential', minMicros: MILLISECOND, meanMicros: 50 * MILLISECOND, maxMicros: 500 * MILLISECOND },
 ];
 
-export const LINKS: Generators = {
+const LINKS: Generators = {
   loss: { frequency: 'often', drawFields: onLinks((random) => ({ ppm: random.pick([50_000, 300_000, 800_000]) })) },
   'burst-loss': {
     drawFields: onLinks((random) => ({
@@ -167,7 +160,7 @@ function onLinks<Fields>(drawFields: (random: RandomStream) => Fields): (drawing
   };
 }
 
-export const CONNECTIONS: Generators = {
+const CONNECTIONS: Generators = {
   'connection-reset': {
     frequency: 'often',
     drawFields(drawing) {
@@ -200,3 +193,5 @@ export const CONNECTIONS: Generators = {
     },
   },
 };
+
+export const NETWORK: Generators = { ...PARTITIONS, ...LINKS, ...CONNECTIONS };

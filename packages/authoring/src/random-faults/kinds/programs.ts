@@ -3,7 +3,7 @@
  * their effects, and decides which of them a scenario can use.
  */
 import { MILLISECOND, SECOND, type FaultWindow, type Micros, type NodeId, type Target } from '@barksim/sim-core';
-import { hasFeature, type FaultDrawing } from './drawing.ts';
+import { allNodes, hasFeature, type FaultDrawing } from './drawing.ts';
 import type { Generators } from './generator.ts';
 
 interface MomentaryFault<Kind> {
@@ -78,10 +78,9 @@ export const PROGRAMS: Generators = {
   },
   'dead-connection': {
     isDrawnOnce: true,
-    drawFields(drawing) {
-      const { random, cluster, at } = drawing;
+    drawFields({ random, cluster, at }) {
       const node = random.pick(cluster.servers);
-      const peers = allNodes(drawing).filter((id) => id !== node);
+      const peers = allNodes(cluster).filter((id) => id !== node);
       const occurrence = random.int(1, 4);
       return { nodes: [node], peers, occurrence, at, until: cluster.endMicros };
     },
@@ -94,7 +93,7 @@ export const PROGRAMS: Generators = {
     isDrawnOnce: true,
     drawFields(drawing) {
       const delayMicros = drawing.random.int(5, 150) * MILLISECOND;
-      return { ...everywhere(drawing), nodes: [drawing.random.pick(allNodes(drawing))], delayMicros };
+      return { ...everywhere(drawing), nodes: [drawing.random.pick(allNodes(drawing.cluster))], delayMicros };
     },
   },
   'dual-stack': {
@@ -124,13 +123,9 @@ function drawDatabase({ random, cluster }: FaultDrawing): Target[] {
   return databases.length === 0 ? [] : [random.pick(databases)];
 }
 
-function allNodes({ cluster }: FaultDrawing): NodeId[] {
-  return Array.from({ length: cluster.nodeCount }, (_, id) => id);
-}
-
 /** Targets all nodes for as long as possible, for faults that model a permanent trait of the environment. */
-function everywhere(drawing: FaultDrawing): Extent {
-  return { nodes: allNodes(drawing), at: 0, until: drawing.cluster.endMicros };
+function everywhere({ cluster }: FaultDrawing): Extent {
+  return { nodes: allNodes(cluster), at: 0, until: cluster.endMicros };
 }
 
 /** Targets all servers for the whole fault period, so that the fault overlaps with others, such as a leader crash. */

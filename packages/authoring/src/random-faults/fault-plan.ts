@@ -1,0 +1,229 @@
+/** A scenario's faults: the kinds that each run draws from its seed, and the fixed faults that occur in every run. */
+import {
+  checkName,
+  ContractError,
+  FAULT_KINDS,
+  faultProblem,
+  findFaultDefinition,
+  SECOND,
+  sortFaultKinds,
+  type Fault,
+  type FaultBudget,
+  type FaultKind,
+  type Micros,
+  type NodeId,
+  type ProgramFaultKind,
+} from '@barksim/sim-core';
+import { toMicros } from '../duration.ts';
+import type { FaultLimits, FaultOptions } from '../faults.ts';
+import { failoverMicrosFor } from './failovers.ts';
+import type { FaultTargets } from './fault-targets.ts';
+import { BUILT_IN_KINDS, withGenerator } from './kinds/built-in.ts';
+import type { DrawableKind } from './kinds/generator.ts';
+import type { ActivityProfile } from './profile.ts';
+import type { FaultSteering } from './steering.ts';
+
+/** Faults that are common in production. Any that don't apply to a scenario's nodes are skipped. */
+const DEFAULT_FAULTS: readonly FaultKind[] = [
+  'crash',
+  'pause',
+  'partition',
+  'connection-reset',
+  'refused-connections',
+  'slow-link',
+  'deploy',
+  'idle-drop',
+  'clock-correction',
+  'start-date',
+  'call-fault',
+];
+
+/** A hint for "unknown name" errors, because services support more faults and rules than state machines. */
+export const WITHOUT_SERVICES = '; more are available in scenarios with a nodeProcess()';
+
+const RECOVERY_MICROS: Micros = SECOND;
+
+/** The fault kinds, other than partitions, that can lose messages. */
+const LOSES_MESSAGES: readonly FaultKind[] = ['loss', 'corruption', 'crash', 'kill', 'correlated-crash', 'call-fault'];
+
+/** The parts of an extension that affect how faults are drawn. */
+export interface FaultExtension {
+  readonly faultKinds: readonly ProgramFaultKind[];
+  readonly steering: FaultSteering;
+}
+
+export class FaultPlan {
+  readonly on: readonly string[] | undefined;
+  /** The faults that occur in every run. */
+  readonly fixed: readonly Fault[];
+  /** Whether the scenario uses the default fault kinds. */
+  readonly isDefault: boolean;
+  /** The kinds to draw. Undefined means all kinds. */
+  readonly #named: readonly FaultKind[] | undefined;
+  readonly #except: readonly FaultKind[];
+  /** Returns the extra fault kinds and targets that the nodes support. Lazy, because it may need a run's settings. */
+  readonly #extension: () => FaultExtension | undefined;
+  readonly #hasCommonFaults: boolean;
+  readonly #limits: FaultLimits;
+  readonly #timeouts: readonly Micros[] | undefined;
+
+  /** Throws ContractError if the options conflict. `kitDefaults` overrides which faults `common` selects. */
+  constructor(
+    options: FaultOptions,
+    kitDefaults: readonly FaultKind[] | undefined,
+    extension: () => FaultExtension | undefined,
+  ) {
+    this.#extension = extension;
+    const { kinds: given = 'common', except = [], on, atMost = {}, timeouts } = options;
+    this.isDefault = given === 'common';
+    this.#hasCommonFaults = this.isDefault && kitDefaults === undefined;
+    const kinds = given === 'common' ? (kitDefaults ?? DEFAULT_FAULTS) : given;
+    const listed: readonly (FaultKind | Fault)[] | undefined = kinds === 'all' ? undefined : kinds;
+    this.#named = listed?.filter((kind) => typeof kind === 'string');
+    this.#except = except;
+    const both = this.isDefault ? undefined : except.find((kind) => this.#named?.includes(kind));
+    if (both !== undefined)
+      throw new ContractError(`'${both}' is in both \`faults.kinds\` and \`faults.except\`: remove it from one`);
+    if (!this.isDrawn && except.length > 0) throw needsKinds('faults.except');
+    if (!this.isDrawn && timeouts !== undefined) throw needsKinds('faults.timeouts');
+    this.fixed = listed?.filter((kind) => typeof kind === 'object') ?? [];
+    this.#limits = atMost;
+    this.on = on;
+    this.#timeouts = timeouts?.map((timeout) => toMicros(timeout, '`faults.timeouts`'));
+  }
+
+  /** All fault kinds available to the scenario, in the order in which random faults are generated. */
+  get definitions(): readonly DrawableKind[] {
+    const added = this.#extension()?.faultKinds.map(withGenerator);
+    return added === undefined ? BUILT_IN_KINDS : sortFaultKinds<DrawableKind>([...BUILT_IN_KINDS, ...added]);
+  }
+
+  get steering(): FaultSteering | undefined {
+    return this.#extension()?.steering;
+  }
+
+  /** Whether `atMost` limits how many servers may be down, paused or cut off at the same time. */
+  get limitsImpairment(): boolean {
+    return this.#limits.impaired !== undefined;
+  }
+
+  /** Whether `except` lists this kind. */
+  excludes(kind: FaultKind): boolean {
+    return this.#except.includes(kind);
+  }
+
+  /** Throws ContractError if a kind is unknown or a fixed fault is invalid. */
+  checkKinds(): void {
+    const known = this.definitions.map(({ kind }) => kind);
+    const remark = this.#extension() === undefined ? WITHOUT_SERVICES : '';
+    for (const kind of [...(this.#named ?? []), ...this.#except]) checkName(kind, known, `fault '${kind}'`, remark);
+    for (const [position, fault] of this.fixed.entries()) {
+      const problem = faultProblem(fault, `faults[${position}]`, { extension: this.#extension() });
+      if (problem !== undefined) throw new ContractError(problem);
+    }
+  }
+
+  /** The smallest cluster in which a majority stays healthy under the `atMost` limits. At least 3. */
+  get minServers(): number {
+    const { damaged = 0, impaired = 0 } = this.#limits;
+    return Math.max(3, 2 * Math.max(damaged, impaired) + 1);
+  }
+
+  /** The kinds that the scenario lists explicitly. */
+  get namedKinds(): readonly FaultKind[] {
+    return this.namesKinds ? this.#named! : [];
+  }
+
+  /** Whether runs draw any random faults from `kinds`. */
+  get isDrawn(): boolean {
+    return this.#named === undefined || this.#named.length > 0;
+  }
+
+  /** Whether drawing faults requires a profile of all the nodes' activity, rather than just their timeouts. */
+  get learnsFromWholeRun(): boolean {
+    return !this.namesKinds || this.draws('call-fault');
+  }
+
+  /** Whether the scenario lists its fault kinds instead of using `common` or `all`. */
+  get namesKinds(): boolean {
+    return this.#named !== undefined && !this.isDefault;
+  }
+
+  /** Whether runs can have faults of this kind. */
+  allows(kind: FaultKind): boolean {
+    if (this.#except.includes(kind)) return false;
+    return this.#isNamed(kind) || this.fixed.some((fault) => fault.kind === kind);
+  }
+
+  /**
+   * Whether a protocol kit such as `raftKit` may inject this fault kind. With `kinds: 'common'`, a kit may inject any
+   * kind that isn't listed in `except`.
+   */
+  allowsInKit(kind: FaultKind): boolean {
+    return !this.#except.includes(kind) && (this.isDefault || (this.#named?.includes(kind) ?? true));
+  }
+
+  /** Whether faults can lose messages. */
+  get losesMessages(): boolean {
+    return FAULT_KINDS.some(
+      (kind) =>
+        this.allows(kind) && (LOSES_MESSAGES.includes(kind) || findFaultDefinition(kind)?.family === 'partitions'),
+    );
+  }
+
+  /** The time to allow for failovers. Uses `faults.timeouts`, because profiling can't see a real server's timeouts. */
+  get failoverMicros(): Micros {
+    return failoverMicrosFor(this.#timeouts);
+  }
+
+  /** Returns `faults.timeouts` if it is set, and otherwise the timeouts measured in a fault-free run. */
+  timeoutsOf(profile: Pick<ActivityProfile, 'timeouts'>): readonly Micros[] {
+    return this.#timeouts ?? profile.timeouts;
+  }
+
+  /** Returns `faults.timeouts` if it is set, and the delays of all profiled timers otherwise. */
+  timersOf(profile: ActivityProfile): readonly Micros[] {
+    return this.#timeouts ?? profile.timers;
+  }
+
+  /** Returns the timeouts that fault durations are based on. */
+  decisiveMicros({ durationMicros }: FaultTargets, profile: ActivityProfile): readonly Micros[] {
+    return this.#timeouts ?? profile.timeouts.map((timeout) => Math.min(timeout, durationMicros));
+  }
+
+  /** Whether the randomly generated faults can include this kind. */
+  draws(kind: FaultKind): boolean {
+    return !this.#except.includes(kind) && this.#isNamed(kind);
+  }
+
+  /** Whether `kinds` covers this kind. The common faults include every kind added by an extension. */
+  #isNamed(kind: FaultKind): boolean {
+    if (this.#named?.includes(kind) ?? true) return true;
+    return this.#hasCommonFaults && this.#extension()?.faultKinds.some((added) => added.kind === kind) === true;
+  }
+
+  budget(servers: readonly NodeId[]): FaultBudget {
+    const { damaged, impaired } = this.#limits;
+    const limits: FaultBudget['limits'][number][] = [];
+    // If the scenario supplies all of its own faults, a default limit must not block them.
+    if (this.isDrawn || damaged !== undefined) limits.push({ nodes: servers, mostDamaged: this.mostDamaged(servers) });
+    if (impaired !== undefined)
+      limits.push({ nodes: servers, mostImpaired: impaired, recoveryMicros: RECOVERY_MICROS });
+    return { limits };
+  }
+
+  /** The number of servers that may lose durable data. */
+  mostDamaged(servers: readonly NodeId[]): number {
+    const isNamed = this.#named?.some(damagesDisks) === true;
+    return this.#limits.damaged ?? (isNamed ? (servers.length - 1) >> 1 : 0);
+  }
+}
+
+function needsKinds(option: string): ContractError {
+  return new ContractError(`\`${option}\` has no effect, because no fault kinds are enabled: add \`kinds: 'common'\``);
+}
+
+/** Whether every fault of this kind may lose or corrupt durable data. */
+function damagesDisks(kind: FaultKind): boolean {
+  return findFaultDefinition(kind)?.damagesDurable?.({}) === true;
+}
