@@ -26,10 +26,8 @@ import { readRole, type NodeView, type NodeViews, type Role } from './node-view.
 import { compileProgram, type Roster } from './program.ts';
 import type { FaultTargets } from './random-faults/fault-targets.ts';
 
-/** The number of nodes by group. */
 export type NodeCounts = Readonly<Record<string, number>>;
 
-/** Returns the cluster for a run. */
 export type ClusterFor = (plan: Pick<Plan, 'settings' | 'nodeCounts'>) => Cluster;
 
 /** An extra node that runs the scenario's workload against the other nodes. */
@@ -113,7 +111,6 @@ export class Cluster {
     return this.#groups.find(({ ids }) => node <= ids.at(-1)!)!.name;
   }
 
-  /** Programs by group. */
   get programs(): Programs {
     return Object.fromEntries(this.#groups.map(({ name, program }) => [name, program]));
   }
@@ -178,7 +175,6 @@ export class Cluster {
     return this.#groups.filter(({ program }) => isClient(program)).flatMap(({ ids }) => ids);
   }
 
-  /** The nodes that run a `createClient` program. */
   get readyMadeClients(): NodeId[] {
     return this.#groups.filter(({ program }) => isReadyMadeClient(program)).flatMap(({ ids }) => ids);
   }
@@ -263,7 +259,6 @@ export class Cluster {
     ]);
   }
 
-  /** Returns live views of the nodes, by group. */
   view(view: WorldView): NodeViews {
     const groups = this.#groups.map(({ name, ids, isSingle }) => {
       const nodes = ids.map((id) => new LiveNodeView(view, id));

@@ -179,7 +179,6 @@ export class Definition {
     throw new ContractError('`draw` needs measurements from a fault-free run: call `learning.learn()` first');
   }
 
-  /** Returns the nodes that the faults affect. */
   targetsIn(cluster: Cluster): ReturnType<Cluster['faultTargets']> & Pick<FaultTargets, 'peers'> {
     const on = this.faults.on ?? (this.faults.isDefault ? cluster.serverGroups : undefined);
     return { ...cluster.faultTargets(on), ...this.extension?.findTargets(cluster) };

@@ -97,7 +97,6 @@ export function runProfiling(setup: ProfilingSetup): ActivityProfile {
   }
 }
 
-/** Records the timers, calls and other activity of the nodes. */
 class ActivityRecorder {
   readonly busyRoutes = new Set<string>();
   readonly #diskUsers = new Set<string>();

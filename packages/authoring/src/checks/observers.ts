@@ -56,7 +56,6 @@ export function checkHarms(harms: Harms): Harms {
   return harms;
 }
 
-/** A no-op `afterEvent` hook. */
 export function ignoreEvent(): void {}
 
 const REQUIRED = ['afterEvent', 'save', 'load'] as const;

@@ -81,7 +81,6 @@ export class PacketReader {
   }
 }
 
-/** Whether the message is a TCP segment. */
 export function isSegment(sent: Sent | undefined): boolean {
   return sent?.connection !== undefined && (sent.to === 'client' || sent.to === 'server');
 }

@@ -2,7 +2,6 @@
 
 export const MAX_SERVERS = 30;
 
-/** A sentinel node index that means "no node". */
 export const NOBODY = -1;
 
 export interface Members {

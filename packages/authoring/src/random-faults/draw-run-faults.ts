@@ -42,7 +42,7 @@ interface RunOptions {
   readonly findRoundScope: () => RoundScope | undefined;
 }
 
-/** Returns a seed's fault strategy, such as a random mix of faults, or faults that target specific calls. */
+/** Returns a seed's fault strategy, such as mixing faults at random or targeting specific calls. */
 export function runMixOf(
   allowed: FaultPlan,
   seed: string,

@@ -107,7 +107,6 @@ export class FaultPlan {
     return this.#limits.impaired !== undefined;
   }
 
-  /** Whether `except` lists this kind. */
   excludes(kind: FaultKind): boolean {
     return this.#except.includes(kind);
   }
@@ -163,7 +162,6 @@ export class FaultPlan {
     return !this.#except.includes(kind) && (this.isDefault || (this.#named?.includes(kind) ?? true));
   }
 
-  /** Whether faults can lose messages. */
   get losesMessages(): boolean {
     return FAULT_KINDS.some(
       (kind) =>

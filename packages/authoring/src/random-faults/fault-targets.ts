@@ -17,10 +17,7 @@ export interface FaultTargets extends Omit<SwarmCluster, 'trustsMonotonicClocks'
   readonly peers?: readonly NodeId[];
   /** Whether any program uses a time zone other than UTC. */
   readonly usesLocalTime?: boolean;
-  /**
-   * The run's duration. Fault lengths are derived from the programs' timeouts, with none counting as longer than the
-   * run itself.
-   */
+  /** The run's duration. It caps the timeouts that fault durations are based on. */
   readonly durationMicros: Micros;
   /** The groups that the user's programs connect to. */
   readonly dependencies?: readonly Dependency[];

@@ -1,7 +1,6 @@
 /** Tracks which node of a replicated service a client currently believes to be the leader. */
 import type { NodeId } from '@barksim/sim-core';
 
-/** Means that no leader is known. */
 const NOBODY: NodeId = -1;
 
 /** The presumed leader, which receives the next request, and how it was chosen. */

@@ -10,7 +10,6 @@ import { MalformedHistory } from '../history/malformed-history.ts';
  * - `hist`: transactions grouped by session, in dbcop's text notation
  */
 export const HISTORY_FORMATS = ['jsonl', 'edn', 'json', 'porcupine-kv', 'porcupine-etcd', 'sessions', 'hist'] as const;
-/** The format of a history file. */
 export type HistoryFormat = (typeof HISTORY_FORMATS)[number];
 
 /** Infers the format from the first few lines. Throws MalformedHistory if it isn't recognized. */

@@ -24,7 +24,6 @@ export function isCompletedRead({ f, outcome, result }: ParsedOperation): boolea
   return f === 'read' && outcome === 'ok' && result !== null && result !== undefined;
 }
 
-/** Returns the elements seen by a set read. */
 export function elementsOf(read: ParsedOperation): readonly unknown[] {
   const { result } = read;
   if (Array.isArray(result) || result instanceof Set) return [...result];

@@ -21,7 +21,6 @@ export interface Explanation extends Contradiction {
   readonly statesBefore: readonly unknown[];
 }
 
-/** Maximum number of steps per search. */
 const MAX_SEARCH_STEPS = 200_000;
 /** Maximum number of search steps to spend on shrinking a counterexample. */
 const MAX_REDUCING_STEPS = 2_000_000;

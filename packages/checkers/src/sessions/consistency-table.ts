@@ -12,7 +12,6 @@ import { searchSequentialOrder } from './sequential-search.ts';
 import { guaranteeCycle } from './session-guarantees.ts';
 import { INITIAL, sessionHistory, type SessionHistory } from './session-history.ts';
 
-/** The consistency models for registers. */
 export const SESSION_MODELS = [
   'linearizable',
   'sequential',

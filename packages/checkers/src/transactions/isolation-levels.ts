@@ -29,7 +29,6 @@ export const ISOLATION_LEVELS = [
   'strict serializable',
 ] as const;
 
-/** An isolation level, such as `serializable`. */
 export type IsolationLevel = (typeof ISOLATION_LEVELS)[number];
 
 export interface LevelVerdict {

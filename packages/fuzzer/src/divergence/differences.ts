@@ -9,7 +9,6 @@ export interface ValueDifference {
   readonly second: unknown;
 }
 
-/** Returns the first `limit` differences. */
 export function differencesBetween(first: unknown, second: unknown, limit: number): ValueDifference[] {
   const found: ValueDifference[] = [];
   for (const difference of compare(first, second, '')) {

@@ -6,7 +6,6 @@ import { readVersionedFile, writeWithDirectory, type FileFormat } from './versio
 
 const FORMAT: FileFormat = { ...FAILURE_FORMAT, description: 'a failure file', schema: FAILURE_FILE };
 
-/** File name suffix for shrunk failures. */
 export const SHRUNK_ENDING = '.small.json';
 
 /** Returns the path of a failure file's shrunk version, which is stored next to it. */

@@ -20,7 +20,6 @@ export interface BrokenSeed {
   readonly isUsageError?: true;
 }
 
-/** Throws if `broken` is defined. */
 export function rejectBrokenSeed({ name }: Scenario, broken: BrokenSeed | undefined): void {
   if (broken !== undefined) throw new Error(`cannot run ${name}, seed ${broken.seed}: ${broken.message}`);
 }

@@ -113,7 +113,6 @@ export const SECOND_RUN_MILLIS = 5_000;
 /** Number of trace lines to show when a run hangs. */
 const SHOWN_LINES = 12;
 
-/** Formats each trace line as a string. */
 export type DescribeTrace = (lines: readonly TraceLine[]) => string[];
 
 export interface RunToLimit {

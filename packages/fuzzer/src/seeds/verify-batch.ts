@@ -5,7 +5,6 @@
  */
 import type { RunReport } from '@barksim/sim-core';
 
-/** Returns the fingerprint of a run, or its error. */
 export function fingerprintOrError(run: () => RunReport): string {
   try {
     return run().fingerprint;

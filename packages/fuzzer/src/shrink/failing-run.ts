@@ -34,7 +34,6 @@ export interface Candidate {
 export interface FailingRun {
   readonly seed: string;
   readonly plan: Plan;
-  /** The faults that started. */
   readonly faultsFired: readonly Fault[];
   readonly affectedCalls: RunReport['affectedCalls'];
   /** Number of events up to the violation. */
@@ -76,12 +75,11 @@ export function sizeOf({ events, plan }: FailingRun): number {
   return events + EVENTS_PER_FAULT * countFaults(plan);
 }
 
-/** Whether a failing run is within its candidate's `maxSize`. */
 export function isSmallEnough(run: FailingRun, { maxSize = Infinity }: Candidate): boolean {
   return sizeOf(run) <= maxSize;
 }
 
-/** Returns how much of `MAX_ADDED_INTERVENTIONS` is still unused. Negative if the run is over the limit. */
+/** Returns how many more interventions the shrinker may add. Negative if the run is over the limit. */
 export function interventionsLeft({ plan }: FailingRun, found: FailingRun): number {
   return MAX_ADDED_INTERVENTIONS + (found.plan.interventions?.length ?? 0) - (plan.interventions?.length ?? 0);
 }

@@ -10,7 +10,6 @@ import {
   type StageContext,
 } from './failing-run.ts';
 
-/** The drop reasons that are decided at random. */
 const RANDOM_LOSSES = ['lost', 'burst', 'corrupted'];
 
 /** Dropping a message or skipping an operation must shorten the run by this fraction for the shrinker to keep it. */
@@ -107,7 +106,6 @@ function targetsIn(lines: readonly TraceLine[]): (string | undefined)[] {
   });
 }
 
-/** Returns a plan update that adds the given interventions. */
 export function addInterventions(
   { interventions = [] }: Plan,
   added: readonly Intervention[],

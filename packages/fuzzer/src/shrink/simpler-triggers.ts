@@ -22,9 +22,7 @@ const MAX_MISSES_WITH_SAME_TRIGGERS = 80;
 /** A pass must shrink the run below this fraction of its size to justify another pass. */
 const WORTHWHILE_SHARE = 0.95;
 
-/** Returns a simpler plan, or undefined. */
 type Change = (plan: Plan) => Plan | undefined;
-/** Returns the extra seeds to try for a change. */
 type OtherSeeds = () => readonly string[];
 
 /**

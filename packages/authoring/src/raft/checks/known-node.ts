@@ -6,7 +6,6 @@ import type { RaftView } from '../views.ts';
 export interface KnownNode {
   /** Whether this record is current. After a boot or an interrupted handler, it's stale until the state is reread. */
   isKnown: boolean;
-  /** The event in which the node last booted. */
   bootInEvent: number;
   /** The first event since the node's last boot in which its Raft state could be read. */
   firstViewInEvent: number;

@@ -72,7 +72,6 @@ export function followLog(run: WatchedRun, node: number, view: RaftView, before:
   return isTruncated;
 }
 
-/** Checks and records newly appended entries. */
 export function followNewEntries(run: WatchedRun, node: number, known: KnownNode, log: readonly unknown[]): void {
   const { terms, firstIndex } = known;
   for (let at = terms.length; at < log.length; at += 1) {

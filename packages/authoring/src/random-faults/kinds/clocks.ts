@@ -38,8 +38,7 @@ export const CLOCKS: Generators = {
     isDrawnOnce: true,
     draw({ random, cluster: { servers, dateReaders = servers, endMicros }, at }) {
       if (dateReaders.length === 0) return [];
-      // Setting the clock back delays stored deadlines even in a correct program, so it must be short enough to wait
-      // out.
+      // A backward step delays stored deadlines even in a correct program, so it must be short enough to wait out.
       const longestMillis = Math.ceil(Math.min(LONGEST_STEP, endMicros / 3) / MILLISECOND);
       // Prefer the largest step, because it exposes most of the bugs that a smaller one would.
       const millis = random.chance(600_000) ? longestMillis : random.int(Math.ceil(longestMillis / 10), longestMillis);

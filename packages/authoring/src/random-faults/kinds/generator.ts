@@ -33,7 +33,6 @@ export type DrawableKind = FaultDefinition & FaultGenerator;
 /** The definition of a fault kind that the `services` package adds. Its generator is in `programs.ts`. */
 export type AddedFaultKind<Kind extends FaultKind> = ProgramFaultKind<Extract<Fault, { kind: Kind }>>;
 
-/** Runs a fault kind's generator. */
 export function drawKind(definition: DrawableKind, drawing: FaultDrawing): readonly Fault[] {
   if ('draw' in definition) return definition.draw(drawing);
   const fault: Record<string, unknown> = { kind: definition.kind, ...definition.drawFields(drawing) };

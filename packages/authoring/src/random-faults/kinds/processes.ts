@@ -86,8 +86,7 @@ export const PROCESSES: Generators = {
     frequency: 'often',
     drawFields: (drawing) => ({ nodes: drawLoadedServers(drawing), workers: drawing.random.int(1, 4) }),
   },
-  // Work that starts during the fault stays slow, so the slowdown is capped to let it finish in the final fault-free
-  // period.
+  // Work that starts during the fault stays slow, so the slowdown is capped to let it finish before the run ends.
   'slow-service': {
     frequency: 'often',
     drawFields(drawing) {
