@@ -233,31 +233,31 @@ export function checkFaultTimes({ isDrawn, fixed }: FaultPlan, durationMicros: M
     );
 }
 
-  /**
-   * Throws ContractError if a fault targets a node that doesn't support it, or if `faults.kinds` lists a kind that no
-   * server supports.
-   */
-  export function checkSupport({ on, namedKinds }: FaultPlan, cluster: Cluster, faults: readonly Fault[]): void {
-    if (cluster.nodeKinds.every(({ unsupportedFaults }) => unsupportedFaults === undefined)) return;
-    const { names } = cluster.roster;
-    for (const fault of faults) {
-      const node = findUnsupportedTarget(cluster, fault, names);
-      if (node !== undefined) throw unsupported(fault.kind, names[node]!);
-    }
-    const servers = cluster.serversByGroup(on).flat();
-    if (servers.length === 0) return;
-    const kind = namedKinds.find((each) => !servers.some((id) => supportsFault(cluster, id, each)));
-    if (kind !== undefined) throw unsupported(kind, servers.map((id) => names[id]).join(', '));
+/**
+ * Throws ContractError if a fault targets a node that doesn't support it, or if `faults.kinds` lists a kind that no
+ * server supports.
+ */
+export function checkSupport({ on, namedKinds }: FaultPlan, cluster: Cluster, faults: readonly Fault[]): void {
+  if (cluster.nodeKinds.every(({ unsupportedFaults }) => unsupportedFaults === undefined)) return;
+  const { names } = cluster.roster;
+  for (const fault of faults) {
+    const node = findUnsupportedTarget(cluster, fault, names);
+    if (node !== undefined) throw unsupported(fault.kind, names[node]!);
   }
+  const servers = cluster.serversByGroup(on).flat();
+  if (servers.length === 0) return;
+  const kind = namedKinds.find((each) => !servers.some((id) => supportsFault(cluster, id, each)));
+  if (kind !== undefined) throw unsupported(kind, servers.map((id) => names[id]).join(', '));
+}
 
-  /** Throws ContractError if a listed fault kind needs a feature that no node has. */
-  export function checkNeeds({ definitions, namedKinds }: FaultPlan, cluster: Cluster): void {
-    for (const { kind, needs, summary } of definitions)
-      if (needs !== undefined && namedKinds.includes(kind as FaultKind) && !hasFeature(cluster, needs))
-        throw new ContractError(
-          `no node supports the fault '${kind}' (${summary}): add a node that it affects, or remove it from \`faults\``,
-        );
-  }
+/** Throws ContractError if a listed fault kind needs a feature that no node has. */
+export function checkNeeds({ definitions, namedKinds }: FaultPlan, cluster: Cluster): void {
+  for (const { kind, needs, summary } of definitions)
+    if (needs !== undefined && namedKinds.includes(kind as FaultKind) && !hasFeature(cluster, needs))
+      throw new ContractError(
+        `no node supports the fault '${kind}' (${summary}): add a node that it affects, or remove it from \`faults\``,
+      );
+}
 
 function unsupported(kind: string, nodes: string): ContractError {
   return new ContractError(

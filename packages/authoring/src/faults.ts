@@ -1,5 +1,13 @@
 /** A scenario's `faults` option. */
-import type { DrawPurpose, Fault, FaultBudget, FaultKind, Plan, RandomStreams, Simplification } from '@barksim/sim-core';
+import type {
+  DrawPurpose,
+  Fault,
+  FaultBudget,
+  FaultKind,
+  Plan,
+  RandomStreams,
+  Simplification,
+} from '@barksim/sim-core';
 import type { Duration } from './duration.ts';
 import type { Role } from './node-view.ts';
 import type { PerRun } from './per-run.ts';

@@ -54,7 +54,10 @@ function describeValue(value: unknown): string {
 const PROBED_MEMBERS = ['then', 'toJSON', 'asymmetricMatch', 'nodeType', '$$typeof'];
 
 /** Returns a proxy that reports each read of a field. `trap` is the function that the reading code called. */
-export function watchReads<Target extends object>(target: Target, onRead: (key: string, trap: Function) => void): Target {
+export function watchReads<Target extends object>(
+  target: Target,
+  onRead: (key: string, trap: Function) => void,
+): Target {
   const get = (_: Target, key: string | symbol): unknown => {
     if (typeof key === 'string' && !PROBED_MEMBERS.includes(key)) onRead(key, get);
     return Reflect.get(target, key);

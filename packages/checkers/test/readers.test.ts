@@ -140,7 +140,9 @@ describe('a consistency model or isolation level', () => {
   });
 
   it.each(['serializable', 'strict-serializable'])("%s is an error for Jepsen's checks", (model) => {
-    expect(problem(EDN.replaceAll('write', 'add'), { model })).toContain(`set histories cannot be checked for ${model}`);
+    expect(problem(EDN.replaceAll('write', 'add'), { model })).toContain(
+      `set histories cannot be checked for ${model}`,
+    );
   });
 
   it('keeps the data type that the file declares', () => {

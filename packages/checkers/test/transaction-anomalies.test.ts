@@ -301,7 +301,9 @@ describe('rw-register', () => {
   });
 
   it('violates read committed if a transaction reads its own later write', () => {
-    const report = checkReadWriteRegister(transactionsOf([[0, 1, 9, 'r x 1; w x 1']], false), { model: 'read-committed' });
+    const report = checkReadWriteRegister(transactionsOf([[0, 1, 9, 'r x 1; w x 1']], false), {
+      model: 'read-committed',
+    });
     expect(report).toMatchObject({ verdict: 'violation', anomalies: [{ name: 'future-read' }] });
   });
 });

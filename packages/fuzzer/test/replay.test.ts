@@ -143,9 +143,9 @@ describe('a divergence', () => {
       },
     };
     const { common, first, second } = findDivergence(leaky, '3', {});
-    expect(common.length).toBeGreaterThan(0);
-    expect(first!.atMicros).not.toBe(second!.atMicros);
-    expect(first!.i).toBe(second!.i);
+    expect(common!.length).toBeGreaterThan(0);
+    expect(first!.header!.atMicros).not.toBe(second!.header!.atMicros);
+    expect(first!.header!.i).toBe(second!.header!.i);
   });
 
   it('traces no more than `maxEvents` events', () => {

@@ -38,6 +38,7 @@ function readLog(kit: KitOptions, view: RaftView, stored: RaftDiskView | undefin
   const isStored = (index: number): boolean => index <= covered || stored.termAt!(disk, index) === termOf(index);
   // Each read may parse a file, so use binary search. A disk that has an entry also has the earlier ones (§5.3).
   const { length } = view.log!;
-  const count = length > 0 && isStored(lastIndex) ? length : countLeading(length - 1, (at) => isStored(firstIndex + at));
+  const count =
+    length > 0 && isStored(lastIndex) ? length : countLeading(length - 1, (at) => isStored(firstIndex + at));
   return { ...known, storedIndex: firstIndex + count - 1 };
 }

@@ -1,5 +1,5 @@
 /** The interfaces through which protocol kits (such as `raftKit`) and services tune random faults. */
-import type { FaultKind, Micros, NodeId } from '@barksim/sim-core';
+import type { FaultKind, Micros } from '@barksim/sim-core';
 import type { TriggerMoment, TriggerOptions } from './draw-triggers.ts';
 import type { FaultTargets } from './fault-targets.ts';
 import type { Situation } from './situations.ts';

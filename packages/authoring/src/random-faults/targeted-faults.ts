@@ -95,7 +95,9 @@ export class CallTargeter {
     this.#options = options;
     const { cheap, costly } = MAX_TARGETS_PER_RUN;
     this.#maxTargets = Math.min(Math.max(Math.floor(options.profile.work / WORK_PER_TARGET), cheap), costly);
-    const calls = options.profile.calls.filter((call) => this.#countAfter(0, call) > 0 && this.#callersOf(call).length > 0);
+    const calls = options.profile.calls.filter(
+      (call) => this.#countAfter(0, call) > 0 && this.#callersOf(call).length > 0,
+    );
     this.#targets = calls.flatMap((call) =>
       VARIANTS.flatMap(({ actions, ...variant }) => {
         const possible = actions.filter((action) => this.#isPossible(call, action));

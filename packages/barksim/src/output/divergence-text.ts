@@ -44,10 +44,7 @@ function eventSections(divergence: Divergence & DivergingEvent, options: TextOpt
     section('Last events before the runs diverge', formatTraceLines(common, options)),
     [
       section(capital(between[0]), eventText(first, eventIndex, options)),
-      section(
-        capital(between[1]),
-        eventText(second, eventIndex, options),
-      ),
+      section(capital(between[1]), eventText(second, eventIndex, options)),
       ...endingText(first.ending, second.ending),
     ].join('\n'),
     section(
@@ -61,10 +58,7 @@ function eventSections(divergence: Divergence & DivergingEvent, options: TextOpt
   ];
 }
 
-function eventText(
-{ header, effects, cause }: EventInRun,  index: number,
-  options: TextOptions,
-): string[] {
+function eventText({ header, effects, cause }: EventInRun, index: number, options: TextOptions): string[] {
   if (header === undefined && index > 0) return ['  (the run has ended)'];
   const lines = header === undefined ? ['  start: all nodes boot'] : formatTraceLines([header], options);
   lines.push(...formatTraceLines(effects, options));
@@ -79,9 +73,7 @@ function causeText({ index, atMicros, how, header }: Cause, options: TextOptions
 }
 
 function endingText(first: string, second: string): string[] {
-  return first === second
-    ? []
-    : [`  the first run ended with ${first}`, `  the second run ended with ${second}`];
+  return first === second ? [] : [`  the first run ended with ${first}`, `  the second run ended with ${second}`];
 }
 
 function differenceText({ part, path, first, second }: EventDifference, width: number): string[] {

@@ -93,8 +93,16 @@ export function prepareHistory(text: string, options: CheckFileOptions): Prepare
     throw new MalformedHistory(0, `unknown model "${name}"`, expected);
   }
   // A level doesn't replace the data type that the file declares.
-  const model = inFormat(named ?? modelNamed(file.model ?? '') ?? recognizeModel(file.parsed, file.format), file.format);
-  const prepared = { file, model, level, initial: options.initial ?? file.initial ?? initialValueOf(model, file.format) };
+  const model = inFormat(
+    named ?? modelNamed(file.model ?? '') ?? recognizeModel(file.parsed, file.format),
+    file.format,
+  );
+  const prepared = {
+    file,
+    model,
+    level,
+    initial: options.initial ?? file.initial ?? initialValueOf(model, file.format),
+  };
   if (isObjectModel(model) || isJepsenModel(model)) rejectTransactional(prepared);
   return prepared;
 }

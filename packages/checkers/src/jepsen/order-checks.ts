@@ -3,14 +3,7 @@ import { canonicalText } from '../history/canonical-text.ts';
 import { addToGroup } from '../history/group-by.ts';
 import type { OperationId } from '../history/operation.ts';
 import type { ParsedOperation } from '../readers/history-event.ts';
-import {
-  elementsOf,
-  isCompletedRead,
- 
- 
-  type JepsenProblem,
-  type JepsenVerdict,
-} from './jepsen-verdict.ts';
+import { elementsOf, isCompletedRead, type JepsenProblem, type JepsenVerdict } from './jepsen-verdict.ts';
 
 interface Snapshot {
   readonly id: OperationId;
@@ -31,7 +24,11 @@ export function checkLongFork(operations: readonly ParsedOperation[]): JepsenVer
       const text = canonicalText(key);
       const other = writers.get(text);
       if (other !== undefined)
-        return { undecided: `this check requires each key to be written only once, but operations ${other} and ${id} both write ${text}`, };
+        return {
+          undecided:
+            'this check requires each key to be written only once, ' +
+            `but operations ${other} and ${id} both write ${text}`,
+        };
       writers.set(text, id);
     }
     const reads = outcome === 'ok' ? stepsOf(result).filter(([f]) => f === 'r') : [];
@@ -48,8 +45,11 @@ export function checkLongFork(operations: readonly ParsedOperation[]): JepsenVer
         const onlyLeft = keysOnlyIn(left, right);
         const onlyRight = keysOnlyIn(right, left);
         if (onlyLeft === undefined || onlyRight === undefined)
-          return { undecided: 'this check requires each key to be written only once, ' +
-              `but operations ${left.id} and ${right.id} read different values for the same key`, };
+          return {
+            undecided:
+              'this check requires each key to be written only once, ' +
+              `but operations ${left.id} and ${right.id} read different values for the same key`,
+          };
         if (onlyLeft.length === 0 || onlyRight.length === 0) continue;
         problems.push({
           explanation:

@@ -3,14 +3,7 @@ import { canonicalText } from '../history/canonical-text.ts';
 import { groupBy } from '../history/group-by.ts';
 import { byReturn } from '../history/operation.ts';
 import type { ParsedOperation } from '../readers/history-event.ts';
-import {
-  elementsOf,
-  isCompletedRead,
- 
- 
-  type JepsenProblem,
-  type JepsenVerdict,
-} from './jepsen-verdict.ts';
+import { elementsOf, isCompletedRead, type JepsenProblem, type JepsenVerdict } from './jepsen-verdict.ts';
 
 /**
  * The `set` check: clients add elements, then read the set at the end. That read must contain every acknowledged
@@ -41,7 +34,8 @@ export function checkSet(operations: readonly ParsedOperation[]): JepsenVerdict 
       operations: [final.id],
     });
   }
-  const details = {     attempts: attempted.size,
+  const details = {
+    attempts: attempted.size,
     acknowledged: acknowledged.length,
     seen: seen.size,
     lost: lost.length,
@@ -104,7 +98,8 @@ export function checkSetFull(operations: readonly ParsedOperation[]): JepsenVerd
   }
   const stable = present.length;
   const details = { attempts: states.size, stable, lost: lost.length, neverRead: states.size - stable - lost.length };
-  if (problems.length === 0 && stable === 0) return { undecided: 'no element was present in the latest reads', details };
+  if (problems.length === 0 && stable === 0)
+    return { undecided: 'no element was present in the latest reads', details };
   return { problems, details };
 }
 
@@ -123,10 +118,7 @@ export function checkUniqueIds(operations: readonly ParsedOperation[]): JepsenVe
       const ids = members.map(({ id }) => id);
       return { explanation: `${ids.length} operations returned the id ${text}: ${ids.join(', ')}.`, operations: ids };
     });
-  const details = {     attempted: attempts.length,
-    acknowledged: acknowledged.length,
-    duplicated: problems.length,
-  };
+  const details = { attempted: attempts.length, acknowledged: acknowledged.length, duplicated: problems.length };
   return { problems, details };
 }
 

@@ -120,7 +120,8 @@ export function checkParts(
       if (model.isExhausted === true) isOutOfMemory = true;
       const contradiction = findContradiction(part);
       if (contradiction !== undefined) return violationOf(part, { ...contradiction, statesBefore: [initial] }, steps);
-      if (outcome === 'none') return violationOf(part, new Explainer(specification, model, search).explain(part), steps);
+      if (outcome === 'none')
+        return violationOf(part, new Explainer(specification, model, search).explain(part), steps);
       undecided.push(part);
     }
     if (undecided.length === 0) return { verdict: 'ok', steps };

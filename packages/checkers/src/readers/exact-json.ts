@@ -1,6 +1,6 @@
 /** Parses JSON without rounding numbers (see `exact-number.ts`). */
 import { exactNumber } from '../history/exact-number.ts';
-import { MalformedHistory, MAX_DEPTH, tooDeep } from '../history/malformed-history.ts';
+import { MAX_DEPTH, tooDeep } from '../history/malformed-history.ts';
 
 /** Matches numbers that might lose precision as doubles. A false match inside a string only costs time. */
 const MAY_BE_ROUNDED = /(?:^|[\s:,[])-?(?:[\d.]{16}|[\d.]+[eE])/;

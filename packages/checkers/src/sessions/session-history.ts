@@ -46,7 +46,9 @@ export function sessionHistory(operations: readonly Operation[], initial: unknow
     return nodes.push({ operation, key: canonicalText(operation.key), isWrite: isWriting, from: INITIAL }) - 1;
   };
   /** The node that wrote each version. Undefined if the write is left out. */
-  const writers = new Map<string, number | undefined>(operations.map(({ key }) => [versionText(key, initial), INITIAL]));
+  const writers = new Map<string, number | undefined>(
+    operations.map(({ key }) => [versionText(key, initial), INITIAL]),
+  );
   for (const operation of operations.toSorted(byInvocation)) {
     if (versionReadBy(operation) !== undefined) add(operation, false);
     if (!mayWrite(operation)) continue;

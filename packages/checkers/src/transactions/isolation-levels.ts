@@ -15,7 +15,13 @@ import { nodesOfCycle, type OrderEdge } from './order-graph.ts';
 import { causalCycle, readAtomicCycle, readCommittedCycle } from './saturated-levels.ts';
 import { MAX_UNITS, searchLevel, type LevelOutcome } from './searched-levels.ts';
 import type { Anomaly, Transaction } from './transaction.ts';
-import { describeRepeatedWrite, describeTransaction, nameOf, versionText, withoutUnwrittenValues } from './transaction.ts';
+import {
+  describeRepeatedWrite,
+  describeTransaction,
+  nameOf,
+  versionText,
+  withoutUnwrittenValues,
+} from './transaction.ts';
 
 /** The isolation levels, weakest first. */
 export const ISOLATION_LEVELS = [

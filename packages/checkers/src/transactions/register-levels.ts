@@ -44,7 +44,11 @@ export function searchModel(
   const { holds, witness, reason } = verdictOn(model)!;
   if (holds === 'yes') return found;
   if (holds === 'unknown')
-    return { ...found, verdict: holds, reason: `found no anomaly, but could not prove that the model holds: ${reason}` };
+    return {
+      ...found,
+      verdict: holds,
+      reason: `found no anomaly, but could not prove that the model holds: ${reason}`,
+    };
   const strongestPossible = CONSISTENCY_MODELS.findLast((weaker) => verdictOn(weaker)?.holds !== 'no');
   return { ...found, verdict: 'violation', anomalies: [witness!, ...found.anomalies], strongestPossible };
 }

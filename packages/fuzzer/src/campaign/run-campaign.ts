@@ -187,7 +187,8 @@ class Campaign {
     else if (hasCostlyRuns(scenario)) await this.#runNextBatch();
     // Named seeds bring their own plans, so skip them if the options would change the run.
     if (this.#endedBy === undefined && (bug ?? plan ?? untilMicros) === undefined) await this.#listNamed();
-    if (this.#endedBy === undefined && hasCostlyRuns(scenario) && this.#current.stage !== 'named') this.#enter('numbered');
+    if (this.#endedBy === undefined && hasCostlyRuns(scenario) && this.#current.stage !== 'named')
+      this.#enter('numbered');
   }
 
   async #listNamed(): Promise<void> {
@@ -331,7 +332,8 @@ class Campaign {
     else if (bails(this.#options.bail, batch)) this.#endedBy = 'bail';
     const endsNumbered = batch.seedsRun > 0 && this.#totals.seedsRun === this.#options.seeds.count;
     if (endsNumbered && this.#laterCount > 0) this.#enter('named', this.#laterCount);
-    else if (this.#current.stage === 'named' && this.#current.namedRun === this.#current.namedCount) this.#enter('numbered');
+    else if (this.#current.stage === 'named' && this.#current.namedRun === this.#current.namedCount)
+      this.#enter('numbered');
     else this.#reportProgress();
   }
 

@@ -2,7 +2,7 @@
  * Generators for the faults that happen inside a process, a database or a Linux program. The `services` package defines
  * their effects, and decides which of them a scenario can use.
  */
-import { MILLISECOND, SECOND, type FaultWindow, type Micros, type NodeId, type Target } from '@barksim/sim-core';
+import { MILLISECOND, SECOND, type FaultWindow, type Micros, type Target } from '@barksim/sim-core';
 import { allNodes, hasFeature, type FaultDrawing } from './drawing.ts';
 import type { Generators } from './generator.ts';
 
