@@ -108,12 +108,20 @@ export class Definition {
 
   /** The extra options, rules and fault kinds that programs such as `nodeProcess()` add to the scenario, if any. */
   get extension(): ScenarioExtension | undefined {
-    if (this.#found === undefined) {
-      const { nodes } = this.options;
-      const groups = typeof nodes === 'function' ? nodes(this.drawRun(sampleStreams()).settings) : nodes;
-      this.#found = { extension: extend(groups, this) };
-    }
-    return this.#found.extension;
+    return (this.#found ??= { extension: this.#extend() }).extension;
+  }
+
+  #extend(): ScenarioExtension | undefined {
+    const { nodes } = this.options;
+    return extend(typeof nodes === 'function' ? nodes(this.drawRun(sampleStreams()).settings) : nodes, {
+      options: this.options,
+      locate: this.locate,
+      faultOptions: this.faultOptions,
+      faults: this.faults,
+      startDateMillis: this.startDateMillis,
+      clusterFor: this.clusterFor,
+      profile: () => this.profile,
+    });
   }
 
   get driver(): Driver | undefined {

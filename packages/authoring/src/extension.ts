@@ -42,8 +42,8 @@ export interface ExtendedScenario {
   /** The `startDate` option in milliseconds since 1970, if set. */
   readonly startDateMillis: number | undefined;
   readonly clusterFor: ClusterFor;
-  /** The result of the extension's `learn`. Reading it throws ContractError if there is no profile yet. */
-  readonly profile: ActivityProfile;
+  /** Returns the result of the extension's `learn`. Throws ContractError if there is no profile yet. */
+  profile(): ActivityProfile;
 }
 
 /** An engine `Extension`, plus hooks for profiling the scenario and for planning and setting up each run. */

@@ -104,7 +104,7 @@ describe('a divergence', () => {
       Differences
         state: log
           first   '...====================a'
-          second  '...====================bbbbbbbbbbbbbbbbbbbbb...
+          second  '...====================bbbbbbbbbbbbbbbbbbbbbbb…
         messages
           first   'ping'
           second  (nothing)

@@ -72,7 +72,7 @@ const CHECK_MICROS: Micros = 4 * SECOND;
 
 /** Returns the results of the scenario's profiling run, which must already have finished. */
 export function profileOf(scenario: ExtendedScenario): ServiceProfile {
-  return scenario.profile as ServiceProfile;
+  return scenario.profile() as ServiceProfile;
 }
 
 export function learnProfile(setup: ServiceSetup): ServiceProfile {

@@ -106,7 +106,7 @@ export class ServiceFaults implements FaultSteering {
     const targets = this.findTargets(this.#scenario.clusterFor(plan));
     const { affordableMicros } = profileOf(this.#scenario).longTimers!;
     return {
-      timeouts: this.#faults.timeoutsOf(this.#scenario.profile),
+      timeouts: this.#faults.timeoutsOf(this.#scenario.profile()),
       load: 'usual',
       // Replicated servers exchange heartbeats, so even idle time between steps costs CPU time.
       ...(targets.replicated!.length > 0 && { affordableMicros }),
