@@ -36,9 +36,8 @@ function readLog(kit: KitOptions, view: RaftView, stored: RaftDiskView | undefin
   if (stored?.termAt === undefined) return known;
   const covered = stored.snapshotIndex?.(disk) ?? -1;
   const isStored = (index: number): boolean => index <= covered || stored.termAt!(disk, index) === termOf(index);
+  if (lastIndex < firstIndex || isStored(lastIndex)) return { ...known, storedIndex: lastIndex };
   // Each read may parse a file, so use binary search. A disk that has an entry also has the earlier ones (§5.3).
-  const { length } = view.log!;
-  const count =
-    length > 0 && isStored(lastIndex) ? length : countLeading(length - 1, (at) => isStored(firstIndex + at));
+  const count = countLeading(lastIndex - firstIndex, (at) => isStored(firstIndex + at));
   return { ...known, storedIndex: firstIndex + count - 1 };
 }

@@ -61,7 +61,7 @@ export class FaultPlan {
   /** The kinds to draw. Undefined means all kinds. */
   readonly #named: readonly FaultKind[] | undefined;
   readonly #except: readonly FaultKind[];
-  /** Returns the extra fault kinds and targets that the nodes support. Lazy, because it may need a run's settings. */
+  /** Looked up lazily, because finding the extension may require a run's settings. */
   readonly #extension: () => FaultExtension | undefined;
   readonly #hasCommonFaults: boolean;
   readonly #limits: FaultLimits;

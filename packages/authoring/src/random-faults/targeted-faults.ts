@@ -69,7 +69,7 @@ const VARIANTS: readonly Variant[] = [
 /** The ways to disrupt a follow-up call, such as a retry, after a first call has been disrupted. */
 const SECOND_ACTIONS: readonly CallAction[] = ['fail', 'fail', 'fail', 'lose-reply', 'delay', 'crash'];
 
-/** Only the `servers` may be stopped or sent a made-up response. */
+/** Options for `CallTargeter`. Only the `servers` may be stopped or sent a made-up response. */
 export interface TargetingOptions extends Pick<FaultTargets, 'groups' | 'servers' | 'endMicros'> {
   readonly profile: Pick<ActivityProfile, 'calls' | 'timeouts' | 'work' | 'diskUsers'>;
   /** The actions that the scenario allows for stopping a node. */

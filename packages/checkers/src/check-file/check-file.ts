@@ -93,16 +93,10 @@ export function prepareHistory(text: string, options: CheckFileOptions): Prepare
     throw new MalformedHistory(0, `unknown model "${name}"`, expected);
   }
   // A level doesn't replace the data type that the file declares.
-  const model = inFormat(
-    named ?? modelNamed(file.model ?? '') ?? recognizeModel(file.parsed, file.format),
-    file.format,
-  );
-  const prepared = {
-    file,
-    model,
-    level,
-    initial: options.initial ?? file.initial ?? initialValueOf(model, file.format),
-  };
+  const dataType = named ?? modelNamed(file.model ?? '') ?? recognizeModel(file.parsed, file.format);
+  const model = inFormat(dataType, file.format);
+  const initial = options.initial ?? file.initial ?? initialValueOf(dataType, file.format);
+  const prepared = { file, model, level, initial };
   if (isObjectModel(model) || isJepsenModel(model)) rejectTransactional(prepared);
   return prepared;
 }

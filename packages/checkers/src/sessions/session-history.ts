@@ -55,7 +55,8 @@ export function sessionHistory(operations: readonly Operation[], initial: unknow
     const version = versionText(operation.key, operation.value);
     if (writers.has(version))
       return `this model requires each value to be written only once, but operation ${operation.id} repeats a value`;
-    writers.set(version, !isPending(operation) || seen.has(version) ? add(operation, true) : undefined);
+    const tookEffect = !isPending(operation) || seen.has(version);
+    writers.set(version, tookEffect ? add(operation, true) : undefined);
   }
   let unexplainedRead: Operation | undefined;
   for (const read of nodes.filter((node) => !node.isWrite)) {

@@ -1,6 +1,6 @@
 /**
  * Infers dependencies and anomalies from register reads and writes, like Elle's rw-register. Every value is written
- * once, so a read identifies the write it saw. Nil precedes every other version, but their order is unknown.
+ * once, so a read identifies the write it saw. Nil is the first version. The order of the others is unknown.
  */
 import { canonicalText } from '../history/canonical-text.ts';
 import { describeValue } from '../history/describe-operation.ts';

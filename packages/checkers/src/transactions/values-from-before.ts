@@ -18,7 +18,8 @@ export function valuesFromBefore(transactions: readonly Transaction[]): readonly
     if (writes.get(key)?.has(version) === true) continue;
     initial.set(key, (initial.get(key) ?? version) === version ? version : NIL);
   }
-  if ([...initial.values()].every((version) => version === NIL)) return transactions;
+  for (const [key, version] of initial) if (version === NIL) initial.delete(key);
+  if (initial.size === 0) return transactions;
   const replace = (step: TransactionStep): TransactionStep =>
     initial.get(canonicalText(step.key)) === canonicalText(step.value)
       ? { ...step, value: null, original: step.value }

@@ -331,9 +331,9 @@ class Campaign {
     if (batch.broken !== undefined) this.#endedBy = 'broken';
     else if (bails(this.#options.bail, batch)) this.#endedBy = 'bail';
     const endsNumbered = batch.seedsRun > 0 && this.#totals.seedsRun === this.#options.seeds.count;
+    const endsNamed = this.#current.stage === 'named' && this.#current.namedRun === this.#current.namedCount;
     if (endsNumbered && this.#laterCount > 0) this.#enter('named', this.#laterCount);
-    else if (this.#current.stage === 'named' && this.#current.namedRun === this.#current.namedCount)
-      this.#enter('numbered');
+    else if (endsNamed) this.#enter('numbered');
     else this.#reportProgress();
   }
 

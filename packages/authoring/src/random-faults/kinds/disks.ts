@@ -101,7 +101,7 @@ function drawWithPowerLosses(
 
 /**
  * Shifts the fault so that it ends at least a second before `endMicros`. By default, a program that exits on a disk
- * error restarts a second later, so it's running again by `endMicros`. If there's no time for that, the fault stays.
+ * error restarts a second later, so it's running again by `endMicros`. Does nothing if the run is too short.
  */
 function endBeforeRestarts({ at, until, cluster }: FaultDrawing): { at: Micros; until: Micros } {
   const latest = cluster.endMicros - SECOND;

@@ -93,6 +93,7 @@ function drawSeveral(drawing: FaultDrawing, draw: (drawing: FaultDrawing) => Tar
   return nodes;
 }
 
+/** Picks either all nodes or all servers. */
 export function drawEveryNode({ random, cluster }: FaultDrawing): NodeId[] {
   return random.chance(400_000) ? allNodes(cluster) : [...cluster.servers];
 }
