@@ -88,8 +88,8 @@ function drawRunTriggers(random: RandomStream, { allowed, targets, protocol }: R
 }
 
 /**
- * Decides whether the run gets successive rounds of faults, each forcing a different majority to take over. If the
- * nodes are Node.js or Linux programs, rounds are only used if those programs talk to each other.
+ * Decides whether the run gets successive rounds of faults, each forcing a different majority to take over. Rounds
+ * apply to state machines, and to Node.js processes that talk to each other.
  */
 function drawRounds(streams: RandomStreams, mix: RunMix, { targets, findRoundScope }: RunOptions): Rounds | undefined {
   const scope = targets.peers?.length === 0 ? undefined : findRoundScope();
