@@ -35,32 +35,35 @@ export function findUnanswered(watched: WatchedProcess, surroundings: Surroundin
     // Until the response begins, `writtenMicros` is the time when the request arrived.
     const waitedMicros = watched.clock.eventMicros - request.writtenMicros;
     if (request.isLongLived || request.served.awaitsBody?.() === true || waitedMicros < IDLE) return [];
-    if (!isStillOwed(request, watched, surroundings)) return [];
-    return request.status === undefined
-      ? describeSilence(request, waitedMicros, watched)
-      : (findMissingEnd(request, waitedMicros) ?? []);
+    if (request.status !== undefined)
+      return isAwaited(request, surroundings) ? (findMissingEnd(request, waitedMicros) ?? []) : [];
+    if (isAwaited(request, surroundings)) return describeSilence(request, waitedMicros, watched);
+    return findHang(request, watched, surroundings) ?? [];
   });
 }
 
+/** Whether the client is still waiting, or only gave up long after the faults ended. */
+function isAwaited({ broken, writtenMicros }: IncomingRequest, { faultsEndMicros }: Surroundings): boolean {
+  return broken === undefined || broken.atMicros - Math.max(writtenMicros, faultsEndMicros) >= LONG_WAIT_MICROS;
+}
+
 /**
- * Whether the process still owes a response. Once the connection has closed, it only does in two cases:
- *
- * - The request had stayed open long after the faults ended.
- * - The process seems hung. The request arrived after the faults ended, and the process hasn't responded to any request
- *   since, although clients kept waiting or trying for at least `IDLE`.
+ * Checks a request that arrived after the faults and whose client left early. If the process hasn't responded to
+ * anything since, it may be hung, or it may just have dropped the request. That's a warning, which keeps the run going.
+ * It becomes a violation once clients have been trying for as long as a single request is allowed to wait.
  */
-function isStillOwed(
+function findHang(
   request: IncomingRequest,
-  { requests }: WatchedProcess,
+  watched: WatchedProcess,
   { faultsEndMicros }: Surroundings,
-): boolean {
-  const { broken, status, writtenMicros } = request;
-  if (broken === undefined) return true;
-  if (broken.atMicros - Math.max(writtenMicros, faultsEndMicros) >= LONG_WAIT_MICROS) return true;
-  const hasStoppedAnswering = writtenMicros > Math.max(faultsEndMicros, requests.lastAnswerMicros);
-  // Silence after the last client has left proves nothing, because there is nobody to respond to.
-  const observedMicros = requests.lastEndedMicros - writtenMicros;
-  return broken.isByClient && status === undefined && hasStoppedAnswering && observedMicros >= IDLE;
+): ProcessSuspicion | undefined {
+  const { broken, route, receivedMicros } = request;
+  const { lastAnswerMicros, lastEndedMicros } = watched.requests;
+  if (!broken!.isByClient || receivedMicros <= Math.max(faultsEndMicros, lastAnswerMicros)) return undefined;
+  const silence = describeSilence(request, watched.clock.eventMicros - receivedMicros, watched);
+  if (lastEndedMicros - receivedMicros >= LONG_WAIT_MICROS) return silence;
+  const seen = `${silence.seen}. The client disconnected, so the process may have dropped the request on purpose`;
+  return { ...silence, subject: `may have stopped answering ${route}`, seen, isWarning: true };
 }
 
 function describeSilence(request: IncomingRequest, waitedMicros: Micros, watched: WatchedProcess): ProcessSuspicion {

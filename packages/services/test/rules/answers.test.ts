@@ -18,3 +18,20 @@ it('reports an unanswered HTTP/2 request, unless the client is still streaming i
   const { violations } = await callFromEventLoop(() => runSeed(scenario, '0'));
   expect(violations[0]?.seen).toContain('server has not answered GET /orders');
 });
+
+it.each([
+  ['keeps trying', 'setInterval', { violations: [{ title: 'process/answers: server does not answer GET /' }] }],
+  ['tries once', 'setTimeout', { remarks: [{ title: 'process/answers: server may have stopped answering GET /' }] }],
+])('only fails a silent server if the hang is confirmed: an impatient client %s', async (_what, timer, findings) => {
+  const client = `
+    import http from 'node:http';
+    ${timer}(() => http.get('http://server', { signal: AbortSignal.timeout(100) }).on('error', () => {}), 8000);
+  `;
+  const nodes = {
+    server: processOf('server', `import http from 'node:http'; http.createServer(() => {}).listen(80);`),
+    client: processOf('client', client),
+  };
+  const scenario = defineScenario({ name: 'impatient', nodes, faults: [], duration: '10s' });
+  const report = await callFromEventLoop(() => runSeed(scenario, '0'));
+  expect(report).toMatchObject({ violations: [], remarks: [], ...findings });
+});

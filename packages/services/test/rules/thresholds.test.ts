@@ -65,17 +65,17 @@ describe('process/answers', () => {
   });
 
   it.each([
-    [[5], false],
-    [[5, 5.8], false],
-    [[5, 6], true],
-  ])('clients that arrive at %j s and leave after 100 ms show that the server hangs: %s', (arrivals, isSuspected) => {
+    [[5], 'warning: may have stopped answering POST /orders'],
+    [[5, 6, 64], 'warning: may have stopped answering POST /orders'],
+    [[5, 6, 65], 'does not answer POST /orders'],
+  ])('a silent server whose clients arrive at %j s and leave after 100 ms gives "%s"', (arrivals, subject) => {
     const shop = new ScriptedProcess();
     for (const seconds of arrivals) {
       const { loseClient } = shop.at(seconds).receive();
       shop.at(seconds + 0.1);
       loseClient();
     }
-    expect(unansweredAt(shop, 100).length > 0).toBe(isSuspected);
+    expect(subjectsOf(unansweredAt(shop, 100))[0]).toBe(subject);
   });
 
   it.each([
