@@ -8,23 +8,9 @@ import type { PlannedStep } from '../workload/planned-steps.ts';
 import type { TesterOptions } from '../workload/test-contract.ts';
 import { isRefusal, judge, RULE_OF_MODE } from './judge.ts';
 import { RequestGate, type WrittenRequest } from './request-gate.ts';
-import {
-  BODIES,
-  mapSnapshots,
-  SETTLE_MICROS,
-  sidesOf,
-  snapshotsOf,
-  type Example,
-  type Reply,
-  type Script,
-  type ScriptProbe,
-  type ScriptProblem,
-  type ScriptResult,
-  type Sending,
-  type SurveyedRequest,
-} from './script.ts';
+import { BODIES, mapExpectation, SETTLE_MICROS, sidesOf, snapshotsOf, type Example, type Reply, type Script, type ScriptProbe, type ScriptProblem, type ScriptResult, type Sending, type SurveyedRequest } from './script.ts';
 import { noteFailedRace, prepareSnapshots, readSnapshot, readWithExpiring } from './snapshots/read-snapshot.ts';
-import { findSecretCells, restoreCells } from './snapshots/secret-cells.ts';
+import { findSecretCells, findSecretTables, restoreCells, restoreName } from './snapshots/secret-cells.ts';
 import { cellOfText, type Row, type Snapshot } from './snapshots/snapshot.ts';
 
 const STEP_LIMIT_MICROS: Micros = MINUTE;
@@ -87,9 +73,13 @@ export class ScriptPlayer {
     if (sending === undefined || expected === undefined || !rules.includes(RULE_OF_MODE[sending.mode])) return;
     if ('reason' in result) return probe.giveUp(RULE_OF_MODE[sending.mode], result.reason);
     if (expected.serial.length === 0) return probe.giveUp(RULE_OF_MODE[sending.mode], expected.how);
-    const restore = (snapshot: Snapshot): Snapshot => restoreCells(snapshot, snapshotsOf(result));
-    const serial = expected.serial.map((each) => mapSnapshots(each, restore));
-    const finding = judge(sending, result, { ...expected, serial }, ignore);
+    const known = snapshotsOf(result);
+    const restored = mapExpectation(
+      expected,
+      (snapshot) => restoreCells(snapshot, known),
+      (name) => restoreName(name, known),
+    );
+    const finding = judge(sending, result, restored, ignore);
     const about = sending.mode === 'race' ? [{ type: 'race', startMicros: result.startMicros }] : undefined;
     if (finding !== undefined) probe.report({ ...finding, about });
   }
@@ -138,7 +128,9 @@ export class ScriptPlayer {
     return written.map(({ http: { status = 0 }, ...request }, at) => {
       const before = dataAt(written[at]) ?? earlier;
       const after = dataAt(written[at + 1]) ?? settled;
-      return { ...request, step, status, isAccepted: status > 0 && mayBeSuccess({ status }), before, after, settled };
+      const route = this.#guest.mask(routeOf(request.request));
+      const isAccepted = status > 0 && mayBeSuccess({ status });
+      return { ...request, step, route, status, isAccepted, before, after, settled };
     });
   }
 
@@ -198,11 +190,9 @@ export class ScriptPlayer {
     };
     const result = { ...known, state: await this.#readState(reads), endMicros: this.#nowMicros };
     if (mode !== 'serial') return result;
-    return {
-      ...result,
-      initial,
-      secrets: snapshotsOf(result).flatMap((each) => findSecretCells(each, this.#guest.mask)),
-    };
+    const cells = snapshotsOf(result).flatMap((each) => findSecretCells(each, this.#guest.mask));
+    const tables = snapshotsOf(result).flatMap((each) => findSecretTables(each, this.#guest.mask));
+    return { ...result, initial, secrets: { cells, tables } };
   }
 
   /** Runs the preparatory steps, then the steps under test, intercepting their requests to send them later. */

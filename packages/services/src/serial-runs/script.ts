@@ -7,6 +7,7 @@ import { anything, count, fields, listOf, recordOf, text, trueOrFalse } from '@b
 import type { HttpRequest } from '../recorded-requests/exchange.ts';
 import { PLANNED_STEP, type PlannedStep } from '../workload/planned-steps.ts';
 import type { Noise } from './snapshots/compare.ts';
+import { mapTables } from './snapshots/fields.ts';
 import type { SecretCell } from './snapshots/secret-cells.ts';
 import type { Snapshot } from './snapshots/snapshot.ts';
 
@@ -24,6 +25,7 @@ export interface Example {
   readonly method: string;
   /** How many requests with this method the step sends before this one. */
   readonly index: number;
+  /** The method and path, with any credentials masked. */
   readonly route: string;
   /** The error status, if the request fails but still changes data, like a bad login that increments a counter. */
   readonly writingStatus?: number;
@@ -87,9 +89,22 @@ export function snapshotsOf({ state, beforeRetry, bodies }: Outcome): Snapshot[]
   return [state, beforeRetry, bodies].filter((each) => each !== undefined);
 }
 
-/** Returns the parts of a serial run that are stored in a plan, with `replace` applied to each snapshot. */
-export function mapSnapshots({ replies, state, bodies }: Outcome, replace: (each: Snapshot) => Snapshot): Outcome {
-  return { replies, state: replace(state), ...(bodies && { bodies: replace(bodies) }) };
+/**
+ * Masks or restores the credentials in an expectation, by applying `replace` to each snapshot and `rename` to each
+ * table and field name. Keeps only the parts of the serial runs that are stored in a plan.
+ */
+export function mapExpectation(
+  { serial, generated, times, ...rest }: Expectation,
+  replace: (each: Snapshot) => Snapshot,
+  rename: (name: string) => string,
+): Expectation {
+  const map = (each: Snapshot): Snapshot => mapTables(replace(each), (table, rows) => [rename(table), rows]);
+  const outcomes = serial.map(({ replies, state, bodies }) => ({
+    replies,
+    state: map(state),
+    ...(bodies && { bodies: map(bodies) }),
+  }));
+  return { serial: outcomes, generated: generated.map(rename), times: times.map(rename), ...rest };
 }
 
 export interface Expectation extends Omit<Noise, 'ignore'> {
@@ -105,7 +120,7 @@ export interface Expectation extends Omit<Noise, 'ignore'> {
 }
 
 /** A request that a step sent during a survey, the run that executes the steps one at a time. */
-export interface SurveyedRequest extends Pick<Example, 'step' | 'method' | 'index'> {
+export interface SurveyedRequest extends Omit<Example, 'writingStatus'> {
   readonly origin: string;
   readonly request: HttpRequest;
   /** The HTTP status code, or 0 if there was no response. */
@@ -143,8 +158,8 @@ export interface ScriptResult extends Outcome {
   readonly initial?: Snapshot;
   /** The data after a final period without requests. Only set if `Script.sending` is absent. */
   readonly afterIdling?: Snapshot;
-  /** The values that contain credentials. Only set for serial runs. */
-  readonly secrets?: readonly SecretCell[];
+  /** The values and table names that contain credentials. Only set for serial runs. */
+  readonly secrets?: Readonly<Record<'cells' | 'tables', readonly SecretCell[]>>;
 }
 
 export interface ScriptProbe extends RuntimeProbe {

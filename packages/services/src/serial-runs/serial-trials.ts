@@ -168,10 +168,10 @@ function tryTogether(stage: Stage, schedule: TrialSchedule, { shared }: TrialGro
   return { report, ...countCompared(schedule, search, 'pairs') };
 }
 
-function countCompared(schedule: TrialSchedule, { variation }: TrialSearch, kind: 'pairs' | 'faults'): SerialRunCounts {
+function countCompared(schedule: TrialSchedule, search: TrialSearch, kind: 'pairs' | 'faults'): SerialRunCounts {
   const isLeftOut = (field: string): boolean => !field.startsWith(`${BODIES}.`) && !schedule.references.includes(field);
   return {
-    generated: countsOf(variation.generated.filter(isLeftOut)),
+    generated: countsOf(search.variation.generated.filter(isLeftOut).map((field) => search.mask(field))),
     unusedIgnores: countsOf(schedule.unusedIgnores),
     compared: { [kind]: 1 },
   };

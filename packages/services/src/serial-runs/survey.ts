@@ -51,7 +51,7 @@ export class Survey {
   readonly #recorded: ReadonlyMap<string, RecordedStep>;
 
   /**
-   * Runs the steps and analyzes their requests. `stubs` names the node groups that stand in for third-party services.
+   * Runs the steps and analyzes their requests. `stubs` names the node groups that fake third-party services.
    * Throws NoResult if the steps can't run.
    */
   constructor(stage: Stage, recorded: ReadonlyMap<string, RecordedStep>, stubs: readonly string[]) {
@@ -78,10 +78,10 @@ export class Survey {
     // An `ignore` entry might refer to responses, which the survey's snapshots don't include.
     this.unusedIgnores = this.usesReads ? [] : unusedIgnores([run.state], stage.ignore);
     this.candidates = run.surveyed.flatMap(
-      ({ step, method, index, origin, request, status, isAccepted, atMicros, before, settled }, at) => {
+      ({ step, method, index, origin, request, route: sent, status, isAccepted, atMicros, before, settled }, at) => {
         const { tables, leftOut } = effects[at]!;
         if (!isAccepted && tables.length + leftOut.length === 0) return [];
-        const route = this.#exchangeOf(step)?.route ?? routeOf(request);
+        const route = this.#exchangeOf(step)?.route ?? sent;
         const untilMicros = Math.min(run.surveyed[at + 1]?.atMicros ?? Infinity, atMicros + SETTLE_MICROS);
         // The survey can't see this request's effect. Only its trials can.
         const mayWriteUnseen = this.usesReads && isAccepted && isWriteRoute(route);

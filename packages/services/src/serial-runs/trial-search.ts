@@ -11,6 +11,8 @@ import {
   type RuleFinding,
   type RunReport,
 } from '@barksim/sim-core';
+import { maskName } from '@barksim/sim-core/internal';
+import { maskPrivateValues } from '@barksim/wire';
 import { chooseHolds } from './choose-trials.ts';
 import { compareWithSerial, isSameOutcome, judge, orderOf, ordersFor } from './judge.ts';
 import {
@@ -26,7 +28,7 @@ import {
   type ScriptRun,
   type Stage,
 } from './run-script.ts';
-import { CONFIRM_MICROS, mapSnapshots, SETTLE_MICROS, type Expectation, type Script, type Sending } from './script.ts';
+import { CONFIRM_MICROS, mapExpectation, SETTLE_MICROS, type Expectation, type Script, type Sending } from './script.ts';
 import type { Variation } from './snapshots/compare.ts';
 import { describeLeftOut, effectOf } from './snapshots/effect.ts';
 import { maskCells } from './snapshots/secret-cells.ts';
@@ -59,6 +61,8 @@ export class TrialSearch {
   readonly #stage: Stage;
   readonly #subject: Subject;
   readonly #cache: Map<string, ScriptRun>;
+  /** The masked form of each table name that contains a credential. */
+  readonly #secretTables = new Map<string, string>();
 
   /** `cache` holds the baseline runs, which send one request at a time, so that other searches can reuse them. */
   constructor(stage: Stage, subject: Subject, variation: Variation, cache = new Map<string, ScriptRun>()) {
@@ -152,6 +156,15 @@ export class TrialSearch {
     if (routes.some((route, at) => !isSameRoute(route, sent[at] ?? '')))
       throw new NoResult(`the steps now send ${sent.join(' and ')} in place of ${routes.join(' and ')}`, recorded);
     return recorded;
+  }
+
+  /** Masks the credentials in a table or field name, such as a token in a stub's route. */
+  mask(name: string): string {
+    let masked = name;
+    // Longer names go first, because masking a shorter name inside one would keep it from matching.
+    const tables = [...this.#secretTables].sort(([left], [right]) => right.length - left.length);
+    for (const [table, stars] of tables) masked = masked.replaceAll(table, () => stars);
+    return maskPrivateValues(masked);
   }
 
   /** If the targeted call never happens, tries the fault on each write that the request does make. */
@@ -269,12 +282,15 @@ export class TrialSearch {
   }
 
   #withVerdict({ schedule, run }: Attempt): Plan {
-    const runs = ordersToRun(schedule, run).map((order) => this.#serial(order, schedule.waitMicros));
-    const secrets = new Map(runs.flatMap((each) => each.secrets!));
-    const serial = runs.map((each) => mapSnapshots(each, (snapshot) => maskCells(snapshot, secrets)));
+    const serial = ordersToRun(schedule, run).map((order) => this.#serial(order, schedule.waitMicros));
+    const secrets = new Map(serial.flatMap((each) => each.secrets!.cells));
     const { plan } = run.report;
     const { span } = noiseOf(this.#stage, run, this.variation);
-    const expected = { serial, ...this.variation, span, routes: run.routes, how: describeMasked(schedule, plan) };
+    const expected = mapExpectation(
+      { serial, ...this.variation, span, routes: run.routes, how: describeMasked(schedule, plan) },
+      (snapshot) => maskCells(snapshot, secrets),
+      (name) => maskName(name, (text) => this.mask(text)),
+    );
     return { ...plan, script: { ...plan.script!, expected } };
   }
 
@@ -282,6 +298,7 @@ export class TrialSearch {
     const script = { ...this.#scriptOf({ mode: 'serial', order, waitMicros, how: '' }), variant };
     const key = JSON.stringify(script);
     const run = this.#cache.get(key) ?? runScript(this.#stage, planOf(this.#stage, script));
+    for (const [table, masked] of run.secrets!.tables) this.#secretTables.set(table, masked);
     this.#cache.delete(key);
     this.#cache.set(key, run);
     if (this.#cache.size > MAX_CACHED_RUNS) this.#cache.delete(this.#cache.keys().next().value!);

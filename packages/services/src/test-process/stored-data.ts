@@ -1,7 +1,7 @@
 /** Detects changes to the other nodes' data: databases, files, emails and requests received by stubs. */
 import type { Guest } from '@barksim/processes';
 import { changedTables } from '../serial-runs/snapshots/compare.ts';
-import { listFields, listRows } from '../serial-runs/snapshots/fields.ts';
+import { fieldsOf } from '../serial-runs/snapshots/fields.ts';
 import { listMachines, readSnapshot } from '../serial-runs/snapshots/read-snapshot.ts';
 import type { Snapshot } from '../serial-runs/snapshots/snapshot.ts';
 import { effectsOf } from '../watch/effects.ts';
@@ -33,9 +33,9 @@ export function changesBetween(before: StoredData, after: StoredData): string[] 
 /** Whether any string stored in a table also appears in one of these form or JSON bodies. */
 export function hasValueOf(bodies: readonly string[], { snapshot }: StoredData): boolean {
   const sent = bodies.flatMap((body) => [body, ...new URLSearchParams(body).values()]).join('\n');
-  return listRows(snapshot)
-    .flatMap(listFields)
-    .some(({ cell }) => typeof cell === 'string' && cell.length >= SHORTEST_VALUE && sent.includes(cell));
+  return fieldsOf(snapshot).some(
+    ({ cell }) => typeof cell === 'string' && cell.length >= SHORTEST_VALUE && sent.includes(cell),
+  );
 }
 
 /** Returns the groups with a real server or SQLite database that holds at least one table, collection or key. */

@@ -96,9 +96,12 @@ describe('serialRuns', () => {
     expect(await run(bank.withKey, 'trial-1')).toMatchObject({ verdict: 'pass', affectedCalls: [{}] });
   });
 
-  it('masks a secret in the call that a trial delays, and still replays', async () => {
+  it('masks a secret in the paths of requests and calls, and still replays', async () => {
     const failure = failureOf(bank.secretPath, await run(bank.secretPath, 'trial-0'))!;
     expect(failure.plan.script!.expected!.how).toContain('waits before POST ledger/**********');
+    expect(JSON.stringify(failure)).not.toContain('opensesame');
+    expect(failure.violation.title).toMatch(/at once \(replies\.GET \/account\/\*+\)$/);
+    expect(failure.violation.seen).not.toContain('body.changedAt');
     const replayed = await callFromEventLoop(() => replayFailure(bank.secretPath, failure));
     expect(replayed).toMatchObject({ outcome: 'reproduced', isSameRun: true });
   });

@@ -1,16 +1,7 @@
 /** Compares snapshots as multisets of rows, allowing for different generated values and slightly different times. */
 import { createHash } from 'node:crypto';
 import { groupBy } from '@barksim/checkers/internal';
-import {
-  unorderedText,
-  isRecord,
-  listFields,
-  listRows,
-  listTables,
-  mapFields,
-  patternOfIgnore,
-  type TableRow,
-} from './fields.ts';
+import { fieldsOf, isRecord, listFields, listRows, listTables, mapFields, patternOfIgnore, unorderedText, type TableRow } from './fields.ts';
 import type { Cell, Row, Snapshot } from './snapshot.ts';
 import { mergeCloseTimes, millisOf, type Span } from './times.ts';
 
@@ -80,7 +71,7 @@ export function learnVarying(one: Snapshot, other: Snapshot): string[] {
  * alone, so it only differs if the keys do, as in a map keyed by random ids.
  */
 function valuesByField(snapshot: Snapshot): Map<string, string> {
-  const groups = groupBy(listRows(snapshot).flatMap(listFields), ({ field }) => field);
+  const groups = groupBy(fieldsOf(snapshot), ({ field }) => field);
   return new Map(
     [...groups].map(([field, uses]) => {
       const texts = uses.map(({ cell }) => unorderedText(isRecord(cell) ? Object.keys(cell) : cell));
@@ -96,10 +87,7 @@ export function changedTables(before: Snapshot, after: Snapshot, ignore: readonl
 
 /** Returns the `ignore` entries that match nothing. Note that the columns of an empty table are unknown. */
 export function unusedIgnores(snapshots: readonly Snapshot[], ignore: readonly string[]): string[] {
-  const fields = snapshots
-    .flatMap((snapshot) => listRows(snapshot))
-    .flatMap(listFields)
-    .map(({ field }) => field);
+  const fields = snapshots.flatMap(fieldsOf).map(({ field }) => field);
   const names = [...snapshots.flatMap(listTables).map(([table]) => table), ...new Set(fields)];
   return ignore.filter((entry) => !names.some((name) => patternOfIgnore(entry).test(name)));
 }
@@ -152,9 +140,9 @@ export function findReferences(snapshot: Snapshot, generated: readonly string[])
 /** Marks response fields that contain a generated id or the current time, so that comparisons let them differ. */
 export function withEchoes(noise: Noise, bodies: Snapshot, state: Snapshot): Noise {
   const { generated, times, span } = noise;
-  const stored = listRows(state).flatMap(listFields);
+  const stored = fieldsOf(state);
   const ids = new Set(stored.flatMap(({ field, cell }) => (generated.includes(field) ? idOf(cell) || [] : [])));
-  const replied = listRows(bodies).flatMap(listFields);
+  const replied = fieldsOf(bodies);
   const fieldsWith = (matches: (cell: Cell) => boolean): string[] =>
     replied.flatMap(({ field, cell }) => (matches(cell) ? field : []));
   const isInRun = (millis = NaN): boolean => millis >= span.fromMillis && millis <= span.untilMillis;

@@ -1,4 +1,5 @@
 /** Determines how a request changed the data, and whether `compareSnapshots` would notice if that change were lost. */
+import { maskPrivateValues } from '@barksim/wire';
 import { compareSnapshots, NO_NOISE, type Noise } from './compare.ts';
 import { namesOf } from './describe-difference.ts';
 import type { Snapshot } from './snapshot.ts';
@@ -31,8 +32,9 @@ export function listChanges(before: Snapshot, after: Snapshot, ignore: readonly 
 }
 
 export function describeLeftOut(names: readonly string[]): string {
+  const changed = maskPrivateValues(names.join(', '));
   return (
-    `it changes only ${names.join(', ')}. The comparison skips data that is generated, expires, ` +
+    `it changes only ${changed}. The comparison skips data that is generated, expires, ` +
     'is listed in `ignore`, or is a timestamp that changes only slightly, so it would not notice a lost change'
   );
 }

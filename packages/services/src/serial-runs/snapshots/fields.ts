@@ -58,6 +58,27 @@ export function listFields(row: TableRow): { readonly field: string; readonly ce
   return fields;
 }
 
+/** Returns the objects and values in all rows of a snapshot. */
+export function fieldsOf(snapshot: Snapshot): ReturnType<typeof listFields> {
+  return listRows(snapshot).flatMap(listFields);
+}
+
+/** Returns a copy of a snapshot in which `replace` has supplied each table's name and rows. */
+export function mapTables(
+  snapshot: Snapshot,
+  replace: (table: string, rows: readonly Row[], node: string) => [string, readonly Row[]],
+): Snapshot {
+  const nodes = Object.entries(snapshot.nodes).map(([node, tables]) => [
+    node,
+    Object.fromEntries(Object.entries(tables).map(([table, rows]) => replace(table, rows, node))),
+  ]);
+  return { ...snapshot, nodes: Object.fromEntries(nodes) };
+}
+
+export function mapCells(snapshot: Snapshot, replace: (cell: Cell) => Cell): Snapshot {
+  return mapTables(snapshot, (table, rows) => [table, rows.map((row) => mapFields({ table, row }, replace))]);
+}
+
 /** Serializes a value in a way that doesn't depend on the order of its keys or elements. */
 export function unorderedText(cell: Cell | undefined): string {
   if (typeof cell !== 'object' || cell === null) return JSON.stringify(cell) ?? '';

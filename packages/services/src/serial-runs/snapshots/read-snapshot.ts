@@ -4,8 +4,8 @@
  */
 import { asHarness, findMachine, type Guest, type Machine, type ProcessState } from '@barksim/processes';
 import { watchedOf } from '../../watch/watched-process.ts';
-import { mapFields } from './fields.ts';
-import { cellOfText, type Cell, type DataSource, type IdVariant, type Snapshot, type Tables } from './snapshot.ts';
+import { mapCells } from './fields.ts';
+import { cellOfText, type DataSource, type IdVariant, type Snapshot, type Tables } from './snapshot.ts';
 import { readSqlite } from './sqlite-tables.ts';
 import { stubCalls, StubCalls } from './stub-calls.ts';
 
@@ -45,10 +45,10 @@ export function readSnapshot(tester: Guest): Snapshot {
     const found = machine && readMachine(tester, machine, variant);
     if (found !== undefined) withData.add(name);
     const group = watchedOf(tester).groupOf(tester.options.hostNames.indexOf(name));
-    if (typeof found === 'object') nodes[group] = joinTables(nodes[group], withParsedJson(found));
+    if (typeof found === 'object') nodes[group] = joinTables(nodes[group], found);
     else if (withData.has(name)) unreadable[name] = found ?? (machine ? 'it restarted without its data' : 'it is down');
   }
-  return { nodes, unreadable };
+  return mapCells({ nodes, unreadable }, (cell) => (typeof cell === 'string' ? cellOfText(cell) : cell));
 }
 
 /** Like `readSnapshot`, but also reads data that expires. */
@@ -83,13 +83,6 @@ function joinTables(earlier: Tables | undefined, added: Tables): Tables {
   return Object.fromEntries(tables);
 }
 
-function withParsedJson(tables: Tables): Tables {
-  const parse = (cell: Cell): Cell => (typeof cell === 'string' ? cellOfText(cell) : cell);
-  return Object.fromEntries(
-    Object.entries(tables).map(([table, rows]) => [table, rows.map((row) => mapFields({ table, row }, parse))]),
-  );
-}
-
 function readMachine(tester: Guest, machine: Machine, variant: IdVariant): Tables | string | undefined {
   const source = findSource(machine);
   return source === undefined
@@ -103,11 +96,8 @@ function findSource({ main: guest }: Machine): DataSource | undefined {
 }
 
 /** Returns every other node's name and simulated machine. The machine is undefined if the node is down. */
-export function listMachines({
-  options,
-  probe,
-  hostName,
-}: Guest): (readonly [name: string, machine: Machine | undefined])[] {
+export function listMachines(tester: Guest): (readonly [name: string, machine: Machine | undefined])[] {
+  const { options, probe, hostName } = tester;
   return options.hostNames
     .map((name, node) => {
       const machine = findMachine(probe.stateOf(node) as ProcessState);

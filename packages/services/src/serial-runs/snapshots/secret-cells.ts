@@ -1,16 +1,17 @@
 /**
- * Redacts credentials in the database snapshots in a failure file. Each redacted value keeps a short checksum, so that
- * a replay can still compare it with its own data.
+ * Redacts credentials in the snapshots in a failure file. They can be in values, or in table names, since a stub's
+ * tables are named after URL paths. Each keeps a short checksum, so that a replay can still match it with its own data.
  */
 import { createHash } from 'node:crypto';
+import { standsFor } from '@barksim/sim-core/internal';
 import { isSecretColumn, isSecretName } from '@barksim/wire';
-import { isRecord, listFields, listRows, mapFields } from './fields.ts';
-import type { Cell, Snapshot } from './snapshot.ts';
+import { fieldsOf, isRecord, mapCells } from './fields.ts';
+import type { Snapshot } from './snapshot.ts';
 
 const MASKED = '(masked)';
 const CHECKSUM_LENGTH = 8;
 
-/** A value that contains a credential, and its masked form. */
+/** A value or table name that contains a credential, and its masked form. */
 export type SecretCell = readonly [value: string, masked: string];
 
 /** Finds the values that contain credentials. `mask` must come from the run that produced the snapshot. */
@@ -18,6 +19,21 @@ export function findSecretCells(snapshot: Snapshot, mask: (texts: string[]) => s
   const texts = listTexts(snapshot);
   const masked = mask(texts.map(({ field, text }) => (isSecret(field, text) ? '*'.repeat(text.length) : text)));
   return texts.flatMap(({ text }, at) => (masked[at] === text ? [] : [[text, masked[at]!] as const]));
+}
+
+/** Like `findSecretCells`, but for table names. */
+export function findSecretTables({ nodes }: Snapshot, mask: (text: string) => string): SecretCell[] {
+  const names = Object.values(nodes).flatMap(Object.keys);
+  return names.map((name) => [name, mask(name)] as const).filter(([name, masked]) => masked !== name);
+}
+
+/** Restores a table or field name from `maskName` if it occurs in the `known` snapshots, or else drops its checksum. */
+export function restoreName(name: string, known: readonly Snapshot[]): string {
+  const masked = name.replace(/ #[\da-f]{8}$/, '');
+  if (masked === name) return name;
+  const tables = known.flatMap(({ nodes }) => Object.values(nodes).flatMap(Object.keys));
+  const fields = known.flatMap(fieldsOf).map(({ field }) => field);
+  return [...tables, ...fields].find((each) => standsFor(name, each)) ?? masked;
 }
 
 export function maskCells(snapshot: Snapshot, secrets: ReadonlyMap<string, string>): Snapshot {
@@ -45,19 +61,7 @@ function isSecret(field: string, text: string): boolean {
 }
 
 function listTexts(snapshot: Snapshot): { field: string; text: string }[] {
-  return listRows(snapshot)
-    .flatMap(listFields)
-    .flatMap(({ field, cell }) => (typeof cell === 'string' ? { field, text: cell } : []));
-}
-
-function mapCells(snapshot: Snapshot, replace: (cell: Cell) => Cell): Snapshot {
-  const nodes = Object.entries(snapshot.nodes).map(([node, tables]) => [
-    node,
-    Object.fromEntries(
-      Object.entries(tables).map(([table, rows]) => [table, rows.map((row) => mapFields({ table, row }, replace))]),
-    ),
-  ]);
-  return { ...snapshot, nodes: Object.fromEntries(nodes) };
+  return fieldsOf(snapshot).flatMap(({ field, cell }) => (typeof cell === 'string' ? { field, text: cell } : []));
 }
 
 function checksumOf(text: string): string {

@@ -1,6 +1,6 @@
 /** Distinguishes random values in a database's seed data from values that requests generate. */
 import { learnVarying } from './compare.ts';
-import { unorderedText, listFields, listRows } from './fields.ts';
+import { fieldsOf, mapTables, unorderedText } from './fields.ts';
 import type { Snapshot } from './snapshot.ts';
 
 /** The data before and after a run's requests. */
@@ -16,7 +16,6 @@ interface Change {
 export function findOnlySeeded(one: Change, other: Change): string[] {
   const written = writtenBy(one);
   const generated = new Set(learnVarying(written, writtenBy(other)));
-  const fieldsOf = (snapshot: Snapshot): ReturnType<typeof listFields> => listRows(snapshot).flatMap(listFields);
   const values = new Set(fieldsOf(written).flatMap(({ field, cell }) => (generated.has(field) ? [cell] : [])));
   for (const { field, cell } of fieldsOf(one.state)) if (cell !== null && values.has(cell)) generated.add(field);
   return learnVarying(one.state, other.state).filter((field) => !generated.has(field));
@@ -24,12 +23,8 @@ export function findOnlySeeded(one: Change, other: Change): string[] {
 
 /** Returns the rows that are new or changed. */
 function writtenBy({ initial, state }: Change): Snapshot {
-  const nodes = Object.entries(state.nodes).map(([node, tables]) => {
-    const written = Object.entries(tables).map(([table, rows]) => {
-      const old = new Set(initial?.nodes[node]?.[table]?.map(unorderedText));
-      return [table, rows.filter((row) => !old.has(unorderedText(row)))];
-    });
-    return [node, Object.fromEntries(written)];
+  return mapTables(state, (table, rows, node) => {
+    const old = new Set(initial?.nodes[node]?.[table]?.map(unorderedText));
+    return [table, rows.filter((row) => !old.has(unorderedText(row)))];
   });
-  return { ...state, nodes: Object.fromEntries(nodes) };
 }
