@@ -6,7 +6,7 @@ export { checkOf } from './checks/property-checks.ts';
 export type { Finding, RunRules } from './checks/property.ts';
 export { outlineOf } from './define-scenario.ts';
 export type { Cluster } from './cluster.ts';
-export { DURATION, toMicros } from './duration.ts';
+export { DURATION, limitToMicros, toMicros } from './duration.ts';
 export type { Driver, ExtendedScenario, ExtendingProgram, NamedSubject, ScenarioExtension } from './extension.ts';
 export type { FaultPlan } from './random-faults/fault-plan.ts';
 export { LONG_GRACE_PERIOD_MICROS } from './recovery.ts';

@@ -1,4 +1,5 @@
 /** Finds services that are unused, or broken even without faults. Injecting faults into them would test nothing. */
+import { groupBy } from '@barksim/checkers/internal';
 import {
   activityOfGroups,
   describeOutcomes,
@@ -85,12 +86,14 @@ export function findExitCodes(report: RunReport): Obligation[] {
  * it as still booting for the whole run. That could hide durability bugs, because fsyncs are instant during boot.
  */
 export function findMissingPorts(report: RunReport): Obligation[] {
-  return nodesOf(report).flatMap(({ name, group }): Obligation[] => {
-    const port = (report.processes[name] as ServiceStatus | undefined)?.missingPort;
-    if (port === undefined) return [];
+  const portOf = (name: string) => (report.processes[name] as ServiceStatus | undefined)?.missingPort;
+  const closed = nodesOf(report).filter(({ name }) => portOf(name) !== undefined);
+  return [...groupBy(closed, ({ name, group }) => `${group} ${portOf(name)}`).values()].map((nodes) => {
+    const { name, group } = nodes[0]!;
+    const names = nodes.map((node) => node.name).join(' and ');
     const remedy = 'Set `port` to the port that clients connect to, and make the program listen on 0.0.0.0.';
-    const missing = `${name} never listened on port ${port}. ${describePorts(report, name)} ${remedy}`;
-    return [{ rule: 'process/starts', subject: group, missing, nodes: [name] }];
+    const missing = `${names} never listened on port ${portOf(name)}. ${describePorts(report, name)} ${remedy}`;
+    return { rule: 'process/starts', subject: group, missing, nodes: [name] };
   });
 }
 

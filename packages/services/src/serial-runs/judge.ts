@@ -87,13 +87,13 @@ function judgeRace(
   const [closest] = comparisons;
   if (closest === undefined) return undefined;
   const inOrder = findOrder(expected.serial, orderOf(outcome.replies)) ?? closest.serial;
-  const statuses = `statuses when concurrent: ${statusesOf(outcome)}; when serial: ${statusesOf(inOrder)}`;
+  const statuses = `the requests get ${statusesOf(outcome)} in the race, and ${statusesOf(inOrder)} one at a time`;
   if (!isSame(closest)) {
     const lines = [
       `${name}: neither serial order produces this data`,
       expected.how,
       statuses,
-      ...labeled('only when concurrent', describeDifference(closest.difference)),
+      ...describeDifference(closest.difference).map((line) => `after the race, ${line}`),
     ];
     return violationOf(name, lines, closest.difference, noise);
   }
@@ -107,7 +107,7 @@ function judgeRace(
   if (bodies.some((lines) => lines.length === 0)) return undefined;
   return {
     subject: `${name}: a reply differs`,
-    seen: `${seen} Only when concurrent: ${bodies[0]!.join('; ')}.`,
+    seen: `${seen} In the race, ${bodies[0]!.join('; ')}.`,
     isWarning: true,
   };
 }
@@ -141,21 +141,21 @@ function judgeFault(
   // A successful read doesn't promise any write, so a service is free to skip filling its cache.
   if (replies[0]!.isAccepted && !isWriteRoute(route!)) {
     if (serial.some((each) => compareSnapshots(state, each.state, noise).rows.length === 0)) return undefined;
-    const seen = `${how}. Unexpected data: ${describeDifference(closest.difference).join('; ')}.`;
+    const seen = `${how}. In the end, ${describeDifference(closest.difference).join('; ')}.`;
     return { subject: `${route} is answered after a fault, but half applied`, seen, isWarning: true };
   }
   // Runs without faults never take this path, so there's no way to know what data it should leave.
   if (isRefusal(replies[0]!)) {
     const changes = describeDifference(closest.difference).join('; ');
-    const seen = `${how}. The request gets ${statusesOf(outcome)}. Unexpected data: ${changes}.`;
+    const seen = `${how}. The request gets ${statusesOf(outcome)}. In the end, ${changes}.`;
     return { subject: `${route} is refused after a fault, but changes data`, seen, isWarning: true };
   }
   const lines = [
     `no run of ${route} without faults leaves this data`,
     how,
-    `${replies.length > 1 ? 'statuses of the request and its retry' : 'status'}: ${statusesOf(outcome)}`,
+    `${replies.length > 1 ? 'the request and its retry get' : 'the request gets'} ${statusesOf(outcome)}`,
     ...describeFirstTry(replies.length > 1 ? beforeRetry : state, serial, noise),
-    ...labeled('in the end', describeDifference(closest.difference)),
+    ...describeDifference(closest.difference).map((line) => `in the end, ${line}`),
   ];
   return violationOf(`${route} with a fault`, lines, closest.difference, noise);
 }
@@ -194,7 +194,7 @@ function countAccepted({ replies }: Outcome): number {
 }
 
 function statusesOf({ replies }: Outcome): string {
-  return replies.map(describeStatus).join(', ');
+  return replies.map(describeStatus).join(' and ');
 }
 
 /** Describes a reply's status. The code alone isn't enough, because GraphQL reports errors with status 200. */

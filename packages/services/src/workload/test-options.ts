@@ -1,14 +1,7 @@
 /** The options that services add to `defineScenario`: `setup`, `workload`, `finalCheck`, `test` and `serialRuns`. */
 import { types } from 'node:util';
 import type { Duration } from '@barksim/authoring';
-import {
-  checkAddedOptions,
-  DURATION,
-  toMicros,
-  type CheckList,
-  type Cluster,
-  type ExtendedScenario,
-} from '@barksim/authoring/internal';
+import { checkAddedOptions, DURATION, limitToMicros, type CheckList, type Cluster, type ExtendedScenario } from '@barksim/authoring/internal';
 import { ContractError, listCallers, type CheckResult, type Micros, type RandomStream } from '@barksim/sim-core';
 import * as s from '@barksim/sim-core/schema';
 
@@ -169,7 +162,7 @@ export function readTestDefinition({ options, locate }: ExtendedScenario): TestD
     functions: options,
     maxClients: clients,
     maxSteps: steps,
-    maxPauseMicros: pause === undefined ? undefined : toMicros(pause, '`test.pause`'),
+    maxPauseMicros: pause === undefined || pause === 0 ? pause : limitToMicros(pause, '`test.pause`'),
     serialRuns,
     env: readEnv(env),
     callers: listCallers(readTestDefinition),

@@ -29,20 +29,20 @@ it('learns generated columns, fields in JSON, and objects with generated keys', 
 
 it('counts duplicate rows, and ignores row order', () => {
   expect(linesOf({ t: [{ n: 1 }, { n: 2 }, { n: 1 }] }, { t: [{ n: 2 }, { n: 1 }] })).toEqual([
-    'an extra row in db.t (n 1)',
+    'there is an extra row in db.t (n 1)',
   ]);
 });
 
 it('shows a changed row once, with the columns that differ', () => {
   const wallets = (...balances: number[]) => ({ wallet: balances.map((balance, id) => ({ id, balance })) });
   expect(linesOf(wallets(70, 5), wallets(5, 70))).toEqual([
-    'db.wallet (id 0): balance is 70 instead of 5',
-    'db.wallet (id 1): balance is 5 instead of 70',
+    'balance is 70 instead of 5 in db.wallet (id 0)',
+    'balance is 5 instead of 70 in db.wallet (id 1)',
   ]);
 });
 
 it('distinguishes a generated value from null', () => {
-  expect(linesOf({ t: [{ at: null }] }, { t: [{ at: 7 }] }, ['db.t.at'])).toEqual(['db.t: at is null instead of 7']);
+  expect(linesOf({ t: [{ at: null }] }, { t: [{ at: 7 }] }, ['db.t.at'])).toEqual(['at is null instead of 7 in db.t']);
 });
 
 it('allows ids to differ, but not a reference to the wrong row', () => {
@@ -60,7 +60,7 @@ it('allows ids to differ, but not a reference to the wrong row', () => {
   ] as const) {
     expect(linesOf(blog(one, two, one), blog(two, one, two), generated)).toEqual([]);
     expect(linesOf(blog(one, two, one), blog(one, two, two), generated)).toContain(
-      "db.posts (title 'hi'): linked to other rows by author",
+      "db.posts (title 'hi') is linked to the wrong rows by author",
     );
   }
 });

@@ -78,8 +78,8 @@ describe('a race', () => {
     expect(findingsOf('race', outcomeOf([200, 0], 7))[0]!.seen.split('\n')).toEqual([
       'POST /pay twice at once: neither serial order produces this data',
       'it is delayed',
-      'statuses when concurrent: 200, no reply; when serial: 200, 200',
-      'only when concurrent: db.accounts: balance is 7 instead of 10',
+      'the requests get 200 and no reply in the race, and 200 and 200 one at a time',
+      'after the race, balance is 7 instead of 10 in db.accounts',
       "if this difference is expected, set serialRuns: { ignore: ['accounts.balance'] }",
     ]);
   });
@@ -111,7 +111,7 @@ describe('a fault', () => {
         .seen.split('\n')
         .slice(2, 5),
     ).toEqual([
-      'statuses of the request and its retry: 500, 200',
+      'the request and its retry get 500 and 200',
       'written: db.accounts: balance from 0 to 3',
       'missing: db.accounts: balance from 3 to 5',
     ]);

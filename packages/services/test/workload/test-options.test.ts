@@ -20,6 +20,7 @@ it.each([
 it.each([
   ['`test.env` is for `setup`', { test: { env: {} } }],
   ['`test.pause` has no effect', { test: { pause: '1s' } }],
+  ["'500ms' if you meant milliseconds", { workload, test: { pause: 500 } }],
   ['`serialRuns` has no requests', { serialRuns: true }],
   ['`workload.read` in defineScenario() is 1; expected a function', { workload: { ...workload, read: 1 } }],
   ['`test.steps` in defineScenario() is 1.5; expected an integer >= 1', { workload, test: { steps: 1.5 } }],

@@ -8,19 +8,19 @@ const MAX_COLUMNS = 5;
 const MAX_VALUE_LENGTH = 80;
 const MASKED = '***';
 
-/** Returns one line per differing row. */
+/** Returns one clause per differing row, such as `balance is 7 instead of 10 in db.accounts (id 1)`. */
 export function describeDifference({ rows }: Difference): string[] {
   return listSome(rows, (each) => {
     const { kind, fields } = each;
     const row = describeRow(each);
-    if (kind === 'extra') return `an extra row in ${row}`;
-    if (kind === 'missing') return `a missing row in ${row}`;
+    if (kind === 'extra') return `there is an extra row in ${row}`;
+    if (kind === 'missing') return `a row is missing from ${row}`;
     if (kind === 'reference')
-      return `${row}: linked to other rows by ${fields.map(({ name }) => name).join(', ') || 'its ids'}`;
+      return `${row} is linked to the wrong rows by ${fields.map(({ name }) => name).join(', ') || 'its ids'}`;
     const changes = fields.map(
       ({ name, seen, expected }) => `${name} is ${show(name, seen)} instead of ${show(name, expected)}`,
     );
-    return `${row}: ${changes.join(', ')}`;
+    return `${changes.join(' and ')} in ${row}`;
   });
 }
 
@@ -65,7 +65,8 @@ function describeChange(change: RowDifference): string {
 
 function listSome(rows: readonly RowDifference[], describe: (row: RowDifference) => string): string[] {
   const lines = rows.slice(0, MAX_LINES).map(describe);
-  return rows.length > MAX_LINES ? [...lines, `and ${rows.length - MAX_LINES} more`] : lines;
+  const more = rows.length - MAX_LINES;
+  return more > 0 ? [...lines, `${more} more ${more === 1 ? 'row differs' : 'rows differ'}`] : lines;
 }
 
 /** Returns a label such as `db.users (name 'Ada')`. Generated columns appear only if the row has no others. */
