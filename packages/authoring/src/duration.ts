@@ -19,7 +19,7 @@ export function toMicros(duration: Duration, name: string): Micros {
 /** A smaller number was probably meant as milliseconds or seconds. */
 const MIN_NUMERIC_LIMIT: Micros = 100 * MILLISECOND;
 
-/** Like `toMicros`, for a recovery time limit. A limit below 100 ms must be a string with a unit. */
+/** Like `toMicros`, for a time limit. A limit below 100 ms must be a string with a unit. */
 export function limitToMicros(limit: Duration, name: string): Micros {
   const micros = toMicros(limit, name);
   if (typeof limit === 'number' && limit < MIN_NUMERIC_LIMIT)

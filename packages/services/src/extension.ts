@@ -3,10 +3,9 @@ import type { ExtendedScenario, ProfilingSetup, ScenarioExtension } from '@barks
 import type { PlacedProgram } from '@barksim/authoring/protocols';
 import { ServiceFaults } from './faults/targeting/service-faults.ts';
 import { SERVICE_FAULTS } from './faults/kinds/all.ts';
-import { SERVICE_OBLIGATIONS } from './obligations/all.ts';
+import { obligationsOf } from './obligations/all.ts';
 import { findBlindChecks } from './obligations/final-check.ts';
-import { findClusterGroups, withMembers } from './obligations/members.ts';
-import { withTrials } from './obligations/trials.ts';
+import { findClusterGroups } from './obligations/members.ts';
 import { profileOf, type ServiceSetup } from './profile/learn-profile.ts';
 import { isUsualLine } from './profile/line-kinds.ts';
 import { findProfile, relearnProfile } from './profile/profile-cache.ts';
@@ -42,14 +41,13 @@ export function extendScenario(
   const calledGroup = findStore(scenario.options)?.group;
   // The nodes can depend on the settings, so this map can't be filled until `check` is called.
   const clusterGroups = new Map<string, string[]>();
-  const obligations = withMembers(SERVICE_OBLIGATIONS, clusterGroups);
   return {
     rules: SERVICE_RULES,
     readSubject: (rule, subject, findGroups) => readSubject(rule, subject, { steps, findGroups }),
     severities: SEVERITY_OF_RULE,
     findBlindChecks: noticesLoss(scenario.options) ? () => [] : findBlindChecks,
     isUsualLine,
-    obligations: scenario.test?.serialRuns ? withTrials(obligations) : obligations,
+    obligations: obligationsOf(clusterGroups, scenario.test?.serialRuns !== undefined),
     faultKinds: SERVICE_FAULTS,
     steering,
     findTargets: (cluster) => steering.findTargets(cluster),

@@ -2,7 +2,7 @@
 import { MILLISECOND, SECOND, type HistoryWriter, type Micros } from '@barksim/sim-core';
 import { isSuccess } from '@barksim/wire';
 import type { StepContext, TestContext } from '../workload/test-options.ts';
-import type { HttpError, HttpRequest, HttpResult } from './http-pool.ts';
+import type { HttpRequest, HttpResult } from './http-pool.ts';
 import type { RequestTemplate } from './request-template.ts';
 
 export const CLIENT_HOST = Symbol('client host');
@@ -42,7 +42,7 @@ export interface Reply {
   /** `missing`: the key has no value. `silent`: there was no reply. Only `ok` proves that a write took effect. */
   readonly outcome: 'ok' | 'missing' | 'refused' | 'silent';
   /** Why there was no reply. */
-  readonly error?: HttpError;
+  readonly error?: string;
   /** The distinct values in the response body that look like ones this client writes, such as `id3x1`. */
   readonly values: readonly string[];
   /** A description for reports, such as `kv2 answers 503 "not the leader"`. */
@@ -169,7 +169,7 @@ export class ClusterClient {
   }
 }
 
-function silentReply(member: string, error: HttpError): Reply {
+function silentReply(member: string, error: string): Reply {
   return { outcome: 'silent', error, values: [], text: `${member} does not answer (${error})` };
 }
 

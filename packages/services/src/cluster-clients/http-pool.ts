@@ -13,9 +13,6 @@ export interface HttpRequest {
   readonly isRead: boolean;
 }
 
-/** A Node.js error code such as `ECONNREFUSED`, or the reason why a response is unusable. */
-export type HttpError = string;
-
 interface HttpResponse {
   readonly status: number;
   readonly body: string;
@@ -23,7 +20,8 @@ interface HttpResponse {
   readonly mayBeCutOff?: boolean;
 }
 
-export type HttpResult = HttpResponse | { readonly error: HttpError };
+/** `error` is a Node.js error code such as `ECONNREFUSED`, or the reason why a response is unusable. */
+export type HttpResult = HttpResponse | { readonly error: string };
 
 /** The keep-alive timeout, the same as in `fetch`. Node.js servers close idle connections a second later. */
 const IDLE_MILLIS = 4_000;

@@ -1,6 +1,7 @@
 /** Lists what a campaign must have exercised, such as a successful write, before a service scenario can pass. */
 import type { Obligations } from '@barksim/sim-core';
 import { finalCheckReads } from './final-check.ts';
+import { findAlone } from './members.ts';
 import {
   findBrokenRoutes,
   findExitCodes,
@@ -13,8 +14,11 @@ import {
   findUnusedServer,
 } from './processes.ts';
 import { listRecordedRoutes, listSteps, listWrites } from './steps.ts';
+import { listTrials } from './trials.ts';
 
-export const SERVICE_OBLIGATIONS: Obligations = {
+/** `clusterGroups` maps each group that should form a cluster to its possible peer groups. */
+export function obligationsOf(clusterGroups: ReadonlyMap<string, string[]>, hasTrials: boolean): Obligations {
+return {
   ofFirstRun: [
     findExitCodes,
     findMissingPorts,
@@ -29,5 +33,11 @@ export const SERVICE_OBLIGATIONS: Obligations = {
     findUnusedServer,
   ],
   ofRunWithFaults: findFailedRequests,
-  ofCampaign: (tested) => [...findIdleGroups(tested), ...finalCheckReads(tested)],
+  ofCampaign: (tested) => [
+    ...findIdleGroups(tested),
+    ...finalCheckReads(tested),
+    ...[...clusterGroups].flatMap(([group, peers]) => findAlone(tested, group, peers)),
+    ...(hasTrials ? listTrials(tested) : []),
+  ],
 };
+}

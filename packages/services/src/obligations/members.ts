@@ -4,7 +4,7 @@
  */
 import type { Cluster } from '@barksim/authoring/internal';
 import type { Guest } from '@barksim/processes';
-import type { NodeId, Obligation, Obligations, Tested } from '@barksim/sim-core';
+import type { NodeId, Obligation, Tested } from '@barksim/sim-core';
 
 declare global {
   namespace Barksim {
@@ -37,20 +37,10 @@ export function findClusterGroups(cluster: Cluster, calledGroup: string | undefi
 }
 
 /**
- * Adds the `process/joins` rule: each cluster member must exchange data with a peer. It's enough if that happens in one
- * of a campaign's runs, since members may not talk until a fault occurs.
+ * Checks the `process/joins` rule for a group: each member must exchange data with a peer. It's enough if that happens
+ * in one of a campaign's runs, since members may not talk until a fault occurs.
  */
-export function withMembers(others: Obligations, groups: ReadonlyMap<string, readonly string[]>): Obligations {
-  return {
-    ...others,
-    ofCampaign: (tested) => [
-      ...others.ofCampaign(tested),
-      ...[...groups].flatMap(([group, peers]) => findAlone(tested, group, peers)),
-    ],
-  };
-}
-
-function findAlone({ nodes, senders = {} }: Tested, group: string, peerGroups: readonly string[]): Obligation[] {
+export function findAlone({ nodes, senders = {} }: Tested, group: string, peerGroups: readonly string[]): Obligation[] {
   const members = Object.keys(nodes[group] ?? {});
   const peers = peerGroups.flatMap((each) => Object.keys(nodes[each] ?? {}));
   const alone = members.filter((name) => !peers.some((peer) => senders[name]?.[peer] ?? senders[peer]?.[name]));

@@ -2,17 +2,10 @@
  * With the `serialRuns` option, a campaign only passes once it has tested every route that writes data and run every
  * test case (trial). Trials that only run when the campaign has a time budget aren't required.
  */
-import type { Counts, Obligation, Obligations, Tested } from '@barksim/sim-core';
+import type { Counts, Obligation, Tested } from '@barksim/sim-core';
 import type { SerialRunCounts } from '../serial-runs/script.ts';
 
-export function withTrials(others: Obligations): Obligations {
-  return {
-    ...others,
-    ofCampaign: (tested) => [...others.ofCampaign(tested), ...listObligations(tested)],
-  };
-}
-
-function listObligations({ serialRuns = {}, deferredSeeds = 0 }: Tested): Obligation[] {
+export function listTrials({ serialRuns = {}, deferredSeeds = 0 }: Tested): Obligation[] {
   const { withoutTrials, problems = {} } = serialRuns;
   const advice = 'If your service does not store data, remove the option.';
   return [

@@ -62,10 +62,10 @@ export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
     onTimerCleared: (timer) => resources.close(resources.findInterval(timer)),
     onTimerFired: (timer) => callHistory.noteTimer(timer),
     stallMicros: (dateMicros) => effects.stallMicros(dateMicros),
-    poolDelayMicros: () => effects.poolDelayMicros(),
+    poolDelayMicros: () => effects.find('slow-thread-pool')?.delayMicros ?? 0,
 
-    readDelayMicros: () => effects.readDelayMicros(),
-    findsIpv6: () => effects.findsIpv6(),
+    readDelayMicros: () => effects.find('slow-reader')?.delayMicros ?? 0,
+    findsIpv6: () => effects.find('dual-stack') !== undefined,
     onConnect(connection, stack) {
       if (!makesCalls) return undefined;
       effectsOf(guest.machine).sends += 1;

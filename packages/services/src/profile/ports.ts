@@ -6,6 +6,7 @@ import { MILLISECOND, MINUTE, SECOND, type Micros } from '@barksim/sim-core';
 import type { OpenRun } from '@barksim/sim-core/internal';
 import type { Workload } from '../workload/planned-steps.ts';
 import { readyOf } from '../workload/test-options.ts';
+import { ownGroupsOf } from './traffic.ts';
 
 type Ports = Workload['ports'];
 
@@ -68,7 +69,7 @@ export class PortWatch {
   /** Whether all declared ports are open and one of the user's servers is listening. A database isn't enough. */
   #haveServers(ports: Ports): boolean {
     const cluster = this.#cluster;
-    const own = cluster.serverGroups?.filter((group) => !cluster.readyMadeGroups.includes(group)) ?? [];
+    const own = ownGroupsOf(cluster);
     const isReady = (group: string): boolean => {
       const ready = readyOf(cluster, group);
       return ready === undefined || ports[group]?.includes(ready.port) === true;

@@ -41,12 +41,9 @@ interface Cached<Value> {
 
 /** Returns the cached result of the profiling run, or performs that run on a cache miss. */
 export function findProfile(setup: ServiceSetup): ServiceProfile {
-  return findCached(
-    'profile',
-    setup,
-    () => learnProfile(setup),
-    (profile) => !hasNoWorkingStep(setup, profile),
-  );
+  const hasSteps = (setup.plan.workload?.steps.length ?? 0) > 0;
+  const hasWorked = ({ pace }: ServiceProfile): boolean => !hasSteps || Object.keys(pace?.stepMicros ?? {}).length > 0;
+  return findCached('profile', setup, () => learnProfile(setup), hasWorked);
 }
 
 /** Returns the cached value, or calls `learn` on a cache miss. An unusable cache is treated as a miss. */
@@ -66,10 +63,6 @@ export function findCached<Value>(
   if (hasWorked(value))
     withoutGuards(() => storeInCache(file, JSON.stringify({ inputs, digest: digestInputs(inputs), value })));
   return value;
-}
-
-function hasNoWorkingStep({ plan }: ServiceSetup, { pace }: ServiceProfile): boolean {
-  return (plan.workload?.steps.length ?? 0) > 0 && Object.keys(pace?.stepMicros ?? {}).length === 0;
 }
 
 /** Repeats the profiling run. If the result differs from the cached one, deletes the stale cache entry. */

@@ -79,6 +79,11 @@ function namesIn(group: string, { roster }: Cluster): string[] {
   return roster.groups[group]!.map((id) => roster.names[id]!);
 }
 
+/** Returns the groups that run the user's own servers, as opposed to stubs and built-in servers like Redis. */
+export function ownGroupsOf({ serverGroups = [], readyMadeGroups }: Cluster): string[] {
+  return serverGroups.filter((group) => !readyMadeGroups.includes(group));
+}
+
 export function groupsWith(feature: NodeFeature, { roster, nodeKinds }: Cluster): string[] {
   const groups = Object.entries(roster.groups);
   return groups.filter(([, ids]) => ids.some((id) => nodeKinds[id]!.features.includes(feature))).map(([name]) => name);

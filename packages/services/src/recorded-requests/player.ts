@@ -51,7 +51,7 @@ const MAIL_PAUSES: readonly Micros[] = [0, 100 * MILLISECOND, SECOND, 4 * SECOND
 export class Player {
   readonly #recording: Recording;
   /** The tokens and ids received in this run. All steps share them, so they use the same rows and rarely log in. */
-  #live: Values = new Map();
+  live: Values = new Map();
   /** The variant of each route's request that last succeeded, such as the one with a newly generated account name. */
   readonly #variants = new Map<string, Variant>();
   readonly #sent = new Set<LinkedExchange>();
@@ -60,13 +60,9 @@ export class Player {
     this.#recording = recording;
   }
 
-  get live(): LiveValues {
-    return this.#live;
-  }
-
   /** Sends just this request, assuming that all earlier requests in the recording were already replayed. */
   playInOrder(exchange: LinkedExchange, client: Client): Promise<HttpReply> {
-    return this.#play(exchange, this.#live, client);
+    return this.#play(exchange, this.live, client);
   }
 
   /**
@@ -77,7 +73,7 @@ export class Player {
   async playAlone(target: LinkedExchange, client: Client, mayOverlap: boolean): Promise<HttpReply | undefined> {
     const { prerequisites } = this.#recording;
     const copies = target.hasWritten && mayOverlap && client.random.chance(TWICE_PPM) ? 2 : 1;
-    const live = new Map(this.#live);
+    const live = new Map(this.live);
     const playAfter = async (earlier: readonly LinkedExchange[], reuses: boolean): Promise<HttpReply | undefined> => {
       for (const each of earlier) {
         if (reuses && live.has(each.number)) continue;
@@ -85,10 +81,10 @@ export class Player {
         if (status >= 500 && !live.has(each.number) && prerequisites.dependsOn(target.number, each.number))
           return undefined;
       }
-      this.#live = new Map(live);
+      this.live = new Map(live);
       const isKnown = live.has(target.number);
       const reply = await this.#play(target, live, client, copies);
-      if (!isKnown) this.#live = new Map(live);
+      if (!isKnown) this.live = new Map(live);
       return reply;
     };
     const first = await playAfter(prerequisites.linkedTo(target), true);

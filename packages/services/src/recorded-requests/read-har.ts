@@ -1,4 +1,5 @@
 /** Reads the requests to one service from a HAR 1.2 file. */
+import { groupBy } from '@barksim/checkers/internal';
 import { ContractError, MILLISECOND } from '@barksim/sim-core';
 import * as s from '@barksim/sim-core/schema';
 import { collectHeaders, parseJson, type Exchange, type HttpRequest, type Mail } from './exchange.ts';
@@ -10,8 +11,6 @@ interface Content {
   readonly text?: string;
   readonly params?: Pairs;
   readonly encoding?: string;
-  /** A custom field for requests, because HAR only defines `encoding` for responses. */
-  readonly _encoding?: string;
 }
 
 interface Entry {
@@ -87,15 +86,12 @@ function toService(all: readonly Entry[], service: URL): readonly Entry[] {
     ({ request }) => headersOf(request.headers)['sec-fetch-site'] !== 'cross-site',
   ];
   const entries = preferences.reduce((left, prefers) => (left.some(prefers) ? left.filter(prefers) : left), all);
-  const counts = new Map<string, number>();
-  for (const host of entries.map(hostOf)) counts.set(host, (counts.get(host) ?? 0) + 1);
-  const [busiest] = [...counts].sort(([, left], [, right]) => right - left)[0] ?? [];
-  return entries.filter((entry) => hostOf(entry) === busiest);
+  return [...groupBy(entries, hostOf).values()].sort((left, right) => right.length - left.length)[0] ?? [];
 }
 
 function requestOf({ request: { method, url, headers, postData } }: Entry, service: URL): HttpRequest {
   const { pathname, search, origin } = new URL(url);
-  const encoding = isBase64(postData) ? 'latin1' : 'utf8';
+  const encoding = postData?.encoding === 'base64' ? 'latin1' : 'utf8';
   const kept = headersOf(headers.filter(({ name }) => !DROPPED_HEADER.test(name.toLowerCase())));
   // Frameworks reject cross-origin forms, and the recording may come from a preview server on a different port.
   if (kept['origin'] === origin && LOOPBACK.test(service.hostname)) kept['origin'] = service.origin;
@@ -112,12 +108,8 @@ function headersOf(pairs: Pairs): Record<string, string> {
   return collectHeaders(pairs.map(({ name, value }) => [name, value]));
 }
 
-function isBase64(content: Content | undefined): boolean {
-  return (content?.encoding ?? content?.['_encoding']) === 'base64';
-}
-
 function textOf(content: Content | undefined, encoding: BufferEncoding): string {
   const fields = (content?.params ?? []).map(({ name, value }): [string, string] => [name, value]);
   const text = content?.text || String(new URLSearchParams(fields));
-  return isBase64(content) ? Buffer.from(text, 'base64').toString(encoding) : text;
+  return content?.encoding === 'base64' ? Buffer.from(text, 'base64').toString(encoding) : text;
 }

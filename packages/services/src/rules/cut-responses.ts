@@ -10,9 +10,6 @@ import type { OpenCall } from '../watch/outgoing-calls.ts';
 import { at } from '../watch/places.ts';
 import type { WatchedProcess } from '../watch/watched-process.ts';
 
-const RULE = 'process/no-cut-response';
-const EXPECTED = 'a body that arrived truncated is not forwarded as a complete response';
-
 /** The shortest truncated body to search for. Anything shorter could appear in a response by chance. */
 const SHORTEST_QUOTE_BYTES = 8;
 const QUOTE_BYTES = 32;
@@ -55,9 +52,9 @@ export class CutResponses {
       `the response to its call ${cut.kind} was cut off after ${cut.body.bytes} bytes. ` +
       "Check that response's `complete` flag or handle its 'error', and then send an error status or call destroy()";
     this.#watched.report({
-      rule: RULE,
+      rule: 'process/no-cut-response',
       subject: `answers ${route} with a truncated body`,
-      expected: EXPECTED,
+      expected: 'a body that arrived truncated is not forwarded as a complete response',
       seen,
       about: aboutRequest(name),
       isWarning: true,

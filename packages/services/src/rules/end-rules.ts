@@ -5,9 +5,9 @@
  * then checks again.
  */
 import type { EndRule, RuleFacts } from '@barksim/authoring/internal';
-import { findMachine, type Guest, type TcpConnection } from '@barksim/processes';
-import { HOUR, MINUTE, SECOND, type Micros, type NodeId, type Rule, type WorldView } from '@barksim/sim-core';
-import { watchedOf } from '../watch/watched-process.ts';
+import type { Guest, TcpConnection } from '@barksim/processes';
+import { HOUR, MINUTE, SECOND, type Micros, type Rule, type WorldView } from '@barksim/sim-core';
+import { guestsOf, listWatched, watchedOf } from '../watch/watched-process.ts';
 import { progressOf } from '../workload/test-contract.ts';
 import { findUnanswered } from './answers.ts';
 import { adviseOnLoop, findWaitingRequest } from './endless-retries.ts';
@@ -80,17 +80,12 @@ function namingLoss(plain: EndRule): EndRule {
 
 /** Describes a request that is unanswered because the server is stuck in a retry loop, if there is one. */
 export function findRetryLoop(view: WorldView): string | undefined {
-  const guests = Array.from({ length: view.nodeCount }, (_, id) => guestsOf(view, id)).flat();
-  for (const watched of guests.map(watchedOf)) {
+  for (const watched of listWatched(view)) {
     const request = findWaitingRequest(watched);
     const advice = request && adviseOnLoop(watched, request);
     if (advice !== undefined) return `${watched.hostName} has not answered ${request!.name}. ${advice}`;
   }
   return undefined;
-}
-
-function guestsOf(view: WorldView, id: NodeId): readonly Guest[] {
-  return view.isUp(id) ? (findMachine(view.stateOf(id))?.guests ?? []) : [];
 }
 
 function endRule(rule: Rule, expected: string, find: FindSuspicions): EndRule {

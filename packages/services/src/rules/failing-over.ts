@@ -1,8 +1,7 @@
 /** Adjusts deadlines and reports for runs in which a replicated server permanently loses a member. */
-import { findMachine } from '@barksim/processes';
 import { SECOND, type Deadline, type Micros, type NodeId, type WorldView } from '@barksim/sim-core';
 import { isLostMember } from '../faults/kinds/lost-member.ts';
-import { watchedOf, type WatchedProcess } from '../watch/watched-process.ts';
+import { listWatched, type WatchedProcess } from '../watch/watched-process.ts';
 
 /**
  * How much time, and how many connection attempts, a process gets to give up on a member that is permanently down.
@@ -62,22 +61,13 @@ function hasWaitedLongEnough(view: WorldView, waitedMicros: Micros): boolean {
  */
 function listStuck(view: WorldView, withinMicros: Micros, connections: number): WatchedProcess[] {
   const lost = listLostMembers(view);
-  const running = listNodes(view).filter((node) => view.isUp(node));
-  return running.flatMap((node) => {
-    const sinceMicros = view.monotonicClockOf(node) - withinMicros;
-    const processes = (findMachine(view.stateOf(node))?.guests ?? []).map(watchedOf);
-    return processes.filter(
-      ({ options, callHistory }) =>
-        options.isReadyMade !== true &&
-        lost.some((member) => callHistory.countLoneAttempts(member, sinceMicros) >= connections),
-    );
+  return listWatched(view).filter(({ guest, options, callHistory }) => {
+    if (options.isReadyMade === true) return false;
+    const sinceMicros = view.monotonicClockOf(guest.nodeId) - withinMicros;
+    return lost.some((member) => callHistory.countLoneAttempts(member, sinceMicros) >= connections);
   });
 }
 
 function listLostMembers(view: WorldView): NodeId[] {
-  return listNodes(view).filter((node) => isLostMember(view.stateOf(node)));
-}
-
-function listNodes({ nodeCount }: WorldView): NodeId[] {
-  return Array.from({ length: nodeCount }, (_, node) => node);
+  return Array.from({ length: view.nodeCount }, (_, node) => node).filter((node) => isLostMember(view.stateOf(node)));
 }

@@ -6,9 +6,6 @@ import { at } from '../watch/places.ts';
 import { watchedOf, type WatchedProcess } from '../watch/watched-process.ts';
 import { adviseLongLived } from './answers.ts';
 
-const RULE = 'process/stops-gracefully';
-const EXPECTED = 'a deploy does not drop requests that a process has accepted';
-
 /** A process that waits at least this long before dropping a request may have a deliberate shutdown timeout. */
 const SHORTEST_DEADLINE: Micros = SECOND;
 
@@ -37,9 +34,9 @@ export function checkStop(main: WatchedProcess): void {
       ? `has no handler for SIGTERM, and drops the request ${what}. ${WITHOUT_HANDLER}`
       : `exits ${formatMicros(waitedMicros)} after SIGTERM, and drops the request ${what}. ${WITH_HANDLER}`;
   main.report({
-    rule: RULE,
+    rule: 'process/stops-gracefully',
     subject: isWarning ? 'abandons requests in a deploy' : 'drops requests in a deploy',
-    expected: EXPECTED,
+    expected: 'a deploy does not drop requests that a process has accepted',
     seen: `${main.hostName} ${seen}. ${adviseLongLived(first)}`,
     about: aboutRequest(first.name),
     isWarning,

@@ -7,7 +7,7 @@ import {
   UNSETTLED_AWAIT,
   type Guest,
 } from '@barksim/processes';
-import { ALLOWED_ERROR } from '@barksim/sim-core';
+import { ALLOWED_ERROR, type RuleFinding } from '@barksim/sim-core';
 import { inFile } from '../watch/places.ts';
 import type { WatchedProcess } from '../watch/watched-process.ts';
 import { reportAssertion } from './assertions.ts';
@@ -59,10 +59,7 @@ function reportFailure(watched: WatchedProcess): void {
   });
 }
 
-interface Description {
-  readonly subject: string;
-  readonly seen: string;
-}
+type Description = Pick<RuleFinding, 'subject' | 'seen'>;
 
 function describeError(
   { error, thrown, description }: NonNullable<Guest['uncaught']>,

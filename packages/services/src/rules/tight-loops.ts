@@ -4,9 +4,6 @@ import { at, inFile } from '../watch/places.ts';
 import type { Resource } from '../watch/resources.ts';
 import type { WatchedProcess } from '../watch/watched-process.ts';
 
-const RULE = 'process/retries-subside';
-const EXPECTED = 'a process waits before it repeats a call that keeps failing';
-
 /** A retry that waits less than this counts as immediate. */
 const SHORTEST_DELAY: Micros = 5 * MILLISECOND;
 /** The number of consecutive immediate retries that violates the rule. No reasonable retry limit is this high. */
@@ -51,26 +48,20 @@ export class TightLoops {
   /** Records the result of an attempt. `failure` describes the error, if there was one. */
   noteOutcome({ target, site }: Resource, failure: string | undefined): void {
     const now = this.#watched.clock.eventMicros;
-    const streak = this.#streaks.get(target) ?? {
-      outcomeMicros: now,
-      hasFailed: false,
-      startMicros: now,
-      failures: 0,
-    };
+    const hasFailed = failure !== undefined;
+    const earlier = hasFailed ? this.#streaks.get(target) : undefined;
+    const failures = earlier?.failures ?? 0;
+    const streak = { outcomeMicros: now, hasFailed, failures, startMicros: failures > 0 ? earlier!.startMicros : now };
     this.#streaks.set(target, streak);
-    streak.outcomeMicros = now;
-    streak.hasFailed = failure !== undefined;
-    if (!streak.hasFailed) streak.failures = 0;
-    if (streak.failures === 0) streak.startMicros = now;
     if (streak.failures < MAX_ATTEMPTS) return;
     const seen =
       `${this.#watched.hostName} has tried ${target}${at(site.place)} ${MAX_ATTEMPTS} times ` +
       `in ${formatMicros(now - streak.startMicros)} without a pause, and keeps getting ${failure}. ` +
       'Wait before each retry, and double the wait each time';
     this.#watched.reportAndRestart({
-      rule: RULE,
+      rule: 'process/retries-subside',
       subject: `retries without a pause${inFile(site.place)}`,
-      expected: EXPECTED,
+      expected: 'a process waits before it repeats a call that keeps failing',
       seen,
     });
   }

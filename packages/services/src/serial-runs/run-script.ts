@@ -16,15 +16,7 @@ import {
   type RuntimeProbe,
   type Scenario,
 } from '@barksim/sim-core';
-import {
-  SETTLE_MICROS,
-  snapshotsOf,
-  type Example,
-  type Script,
-  type ScriptProbe,
-  type ScriptProblem,
-  type ScriptResult,
-} from './script.ts';
+import { ScriptProblem, SETTLE_MICROS, snapshotsOf, type Example, type Script, type ScriptProbe, type ScriptResult } from './script.ts';
 import { learnVarying, type Noise, type Variation } from './snapshots/compare.ts';
 import { findOnlySeeded } from './snapshots/seed-data.ts';
 import { learnTimes, OTHER_DATE_MILLIS } from './snapshots/times.ts';
@@ -73,14 +65,11 @@ export interface ScriptRun extends ScriptResult {
 export type Variations = Readonly<Record<'race' | 'fault', Variation>>;
 
 /** Thrown when a `serialRuns` test case produces no data to compare. The message says why. */
-export class NoResult extends Error {
+export class NoResult extends ScriptProblem {
   readonly report: RunReport;
-  /** If the error is that a workload step didn't send an expected request, this is that request. */
-  readonly unsent: Example | undefined;
 
   constructor(reason: string, report: RunReport, unsent?: Example) {
-    super(reason);
-    this.unsent = unsent;
+    super(reason, unsent);
     this.report = report;
   }
 }
@@ -124,7 +113,7 @@ function faultOf(fault: TrialFault, { startMicros, firstMicros }: ScriptResult, 
 /** Runs a plan from `planOf`. Throws NoResult if the run doesn't finish, or if one of the scenario's checks fails. */
 export function runScript({ scenario, services, run }: Stage, plan: Plan): ScriptRun {
   const calls: SeenCall[] = [];
-  let result = { reason: 'the steps never finish' } as ScriptResult | ScriptProblem;
+  let result = new ScriptProblem('the steps never finish') as ScriptResult | ScriptProblem;
   const watch = (node: NodeSpec, id: NodeId): NodeSpec => {
     const nodes = services.find((group) => group.includes(id));
     const program = withWrappedHost(node.program, ({ probe, clock }) => {
@@ -148,7 +137,7 @@ export function runScript({ scenario, services, run }: Stage, plan: Plan): Scrip
   const report = run({ ...scenario, build }, plan);
   const stopping = report.violations.find(({ title }) => title === undefined);
   if (stopping !== undefined) throw new NoResult(`a run violates '${stopping.property}'`, report);
-  if ('reason' in result) throw new NoResult(result.reason, report, result.unsent);
+  if (result instanceof ScriptProblem) throw new NoResult(result.message, report, result.unsent);
   return { ...result, report, calls };
 }
 

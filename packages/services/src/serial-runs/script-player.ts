@@ -8,7 +8,7 @@ import type { PlannedStep } from '../workload/planned-steps.ts';
 import type { TesterOptions } from '../workload/test-contract.ts';
 import { isRefusal, judge, RULE_OF_MODE } from './judge.ts';
 import { RequestGate, type WrittenRequest } from './request-gate.ts';
-import { BODIES, mapExpectation, SETTLE_MICROS, sidesOf, snapshotsOf, type Example, type Reply, type Script, type ScriptProbe, type ScriptProblem, type ScriptResult, type Sending, type SurveyedRequest } from './script.ts';
+import { BODIES, mapExpectation, ScriptProblem, SETTLE_MICROS, sidesOf, snapshotsOf, type Example, type Reply, type Script, type ScriptProbe, type ScriptResult, type Sending, type SurveyedRequest } from './script.ts';
 import { noteFailedRace, prepareSnapshots, readSnapshot, readWithExpiring } from './snapshots/read-snapshot.ts';
 import { findSecretCells, findSecretTables, restoreCells, restoreName } from './snapshots/secret-cells.ts';
 import { cellOfText, type Row, type Snapshot } from './snapshots/snapshot.ts';
@@ -37,16 +37,6 @@ export interface ScriptedTesterOptions extends TesterOptions {
 /** Runs a step, ignoring any error. */
 type CallStep = (step: PlannedStep) => Promise<void>;
 
-/** Thrown if there is nothing to compare, because a step didn't send the expected request or data is unreadable. */
-class ScriptError extends Error {
-  readonly problem: ScriptProblem;
-
-  constructor(problem: ScriptProblem) {
-    super(problem.reason);
-    this.problem = problem;
-  }
-}
-
 export class ScriptPlayer {
   readonly #guest: Guest;
   readonly #script: ScriptOptions;
@@ -66,12 +56,12 @@ export class ScriptPlayer {
     const { sending, expected, ignore, rules } = this.#script;
     const probe: ScriptProbe = this.#guest.probe;
     const result = await (sending === undefined ? this.#survey() : this.#try(sending)).catch((error: unknown) => {
-      if (error instanceof ScriptError) return error.problem;
+      if (error instanceof ScriptProblem) return error;
       throw error;
     });
     probe.watchScript?.(result);
     if (sending === undefined || expected === undefined || !rules.includes(RULE_OF_MODE[sending.mode])) return;
-    if ('reason' in result) return probe.giveUp(RULE_OF_MODE[sending.mode], result.reason);
+    if (result instanceof ScriptProblem) return probe.giveUp(RULE_OF_MODE[sending.mode], result.message);
     if (expected.serial.length === 0) return probe.giveUp(RULE_OF_MODE[sending.mode], expected.how);
     const known = snapshotsOf(result);
     const restored = mapExpectation(
@@ -202,10 +192,7 @@ export class ScriptPlayer {
     for (const example of examples) {
       const caught = await this.#catch(example);
       if (caught === undefined)
-        throw new ScriptError({
-          reason: `the step '${example.step.name}' does not send ${example.route} again`,
-          unsent: example,
-        });
+        throw new ScriptProblem(`the step '${example.step.name}' does not send ${example.route} again`, example);
       requests.push(caught);
     }
     for (const example of reads ?? []) await this.#catch(example);
@@ -235,14 +222,8 @@ export class ScriptPlayer {
     const replies: Record<string, Row[]> = {};
     for (const read of reads) {
       let reply = { status: 0, body: '' };
-      await waitAtMost(
-        this.#guest,
-        this.#gate.send(read).then(
-          (got) => (reply = got),
-          () => {},
-        ),
-        SETTLE_MICROS,
-      );
+      const sent = this.#gate.send(read).then((got) => (reply = got), () => {});
+      await waitAtMost(this.#guest, sent, SETTLE_MICROS);
       const row = {
         target: read.request.target,
         status: reply.status,
@@ -260,7 +241,7 @@ export class ScriptPlayer {
       const [unreadable] = Object.entries(state.unreadable);
       if (unreadable === undefined) return state;
       if (retries === READ_RETRIES)
-        throw new ScriptError({ reason: `cannot read the data on ${unreadable.join(': ')}` });
+        throw new ScriptProblem(`cannot read the data on ${unreadable.join(': ')}`);
       await sleep(this.#guest, SECOND);
     }
   }

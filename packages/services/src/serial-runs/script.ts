@@ -136,10 +136,14 @@ export interface SurveyedRequest extends Omit<Example, 'writingStatus'> {
 }
 
 /** Explains why a run produced no data to compare. */
-export interface ScriptProblem {
-  readonly reason: string;
+export class ScriptProblem extends Error {
   /** The request that a workload step was expected to send but didn't, if that is the reason. */
-  readonly unsent?: Example;
+  readonly unsent: Example | undefined;
+
+  constructor(reason: string, unsent?: Example) {
+    super(reason);
+    this.unsent = unsent;
+  }
 }
 
 /** The responses, data snapshots and timings collected during one of the runs behind `serialRuns`. */

@@ -19,6 +19,7 @@ import {
   type Scenario,
 } from '@barksim/sim-core';
 import { withGuards } from '@barksim/sim-core/internal';
+import { ownGroupsOf } from '../profile/traffic.ts';
 import type { ServiceScenario } from '../workload/test-options.ts';
 import { findSchedule, type TrialSchedule, type PlannedTrial, type TrialGroup } from './trial-schedule.ts';
 import { SAMPLED_FAULTS } from './choose-trials.ts';
@@ -105,8 +106,7 @@ export class SerialTrials implements NamedSeeds {
     const planned = { pairs: { [all.length - faults]: 1 }, faults: { [faults]: 1 } };
     const leftOut = Object.fromEntries(
       schedule.leftOut
-        // Disabling the rule for a table, such as sessions or rate limits, covers every route that touches nothing
-        // else.
+        // Disabling the rule for a table, such as sessions, also covers every route that touches nothing else.
         .filter(([, names]) => names.some((name) => isRuleOn(stage.scenario.disabledRules, 'data/compared', name)))
         .map(([route, names]) => [route, { [describeLeftOut(names)]: 1 }]),
     );
@@ -151,10 +151,8 @@ export class SerialTrials implements NamedSeeds {
       scenario.learning!.learn(false);
       return scenario.drawWithoutFaults!(new SeededStreams('0'));
     }));
-    const { serverGroups = [], readyMadeGroups, roster } = clusterFor(base);
-    const services = serverGroups
-      .filter((group) => !readyMadeGroups.includes(group))
-      .map((group) => roster.groups[group]!);
+    const cluster = clusterFor(base);
+    const services = ownGroupsOf(cluster).map((group) => cluster.roster.groups[group]!);
     return { scenario, base, services, startDateMillis, ignore: test!.serialRuns!.ignore, run };
   }
 }

@@ -1,16 +1,12 @@
-/** No-op replacements for barksim and the test runner, used when a test file is reloaded as a simulated process. */
+/** A no-op replacement for barksim, used when a scenario file is reloaded as a simulated process. */
 
-interface InertOptions {
-  /** Members that keep a real implementation. */
-  readonly members?: Readonly<Record<string, unknown>>;
-  /** Runs whenever the no-op object or one of its methods is called, except for the methods in `members`. */
-  readonly onCall?: (args: any[]) => void;
-}
-
-/** Returns an object that accepts any use, such as `vi.mock()`. Every property and call yields the object itself. */
-export function createInert({ members = {}, onCall }: InertOptions = {}): object {
-  const call = (args: unknown[]): object => {
-    onCall?.(args);
+/**
+ * Returns an object that accepts any use. Apart from `members`, which keep working, every property and call yields the
+ * object itself. `onCall` runs on each such call.
+ */
+export function createInert(members: Readonly<Record<string, unknown>>, onCall: () => void): object {
+  const call = (): object => {
+    onCall();
     return inert;
   };
   const inert: object = new Proxy(function () {}, {
@@ -20,8 +16,8 @@ export function createInert({ members = {}, onCall }: InertOptions = {}): object
       if (typeof name === 'symbol' || name === 'then') return undefined;
       return Object.hasOwn(members, name) ? members[name] : inert;
     },
-    apply: (_target, _this, args) => call(args),
-    construct: (_target, args) => call(args),
+    apply: call,
+    construct: call,
   });
   return inert;
 }

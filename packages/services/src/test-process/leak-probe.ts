@@ -35,55 +35,42 @@ interface Question {
   readonly usedMicros: Micros;
 }
 
-export class LeakProbe {
-  readonly #tester: Guest;
-  readonly #host: ProbeHost;
-  readonly #questions: readonly Question[];
-
-  constructor(tester: Guest, host: ProbeHost) {
-    this.#tester = tester;
-    this.#host = host;
-    this.#questions = asHarness(tester, () => listQuestions(tester));
-  }
-
-  async run(): Promise<void> {
-    if (this.#host.steps.length === 0 || this.#findOpen().length === 0) return;
-    this.#host.setProbing(true);
-    await sleep(this.#tester, LOOK_MICROS);
-    await this.#waitWhile(mayShrink, SHRINK_MICROS);
-    await this.#runSteps();
-    if (this.#findOpen(['suspect']).length > 0) {
-      // The failed request may still have been using the resource, so wait until all common timeouts have expired.
-      await this.#waitWhile(() => true, WARNING_MICROS);
-      await this.#runSteps();
-      await this.#waitWhile(mayShrink, WARNING_MICROS);
-    }
-    this.#host.setProbing(false);
-  }
-
-  /** Returns the resources from failed requests that are still open and unused, but not yet proven to be leaks. */
-  #findOpen(verdicts: readonly LeftoverVerdict[] = ['suspect', 'kept']): Question[] {
-    const isOpen = ({ watched, leftover, usedMicros }: Question): boolean =>
-      !watched.guest.isDead &&
-      leftover.resource.site.open.has(leftover.resource) &&
-      leftover.resource.usedMicros === usedMicros &&
-      verdicts.includes(judgeLeftover(watched, leftover));
-    return asHarness(this.#tester, () => this.#questions.filter(isOpen));
-  }
-
-  async #waitWhile(mayChange: (question: Question) => boolean, limitMicros: Micros): Promise<void> {
-    for (let waited = 0; waited < limitMicros && this.#findOpen().some(mayChange); waited += LOOK_MICROS)
-      await sleep(this.#tester, LOOK_MICROS);
-  }
-
-  async #runSteps(): Promise<void> {
-    for (const step of this.#host.steps) {
-      if (this.#findOpen().length === 0) return;
-      await this.#host.runAgain(step);
+export async function probeLeaks(tester: Guest, host: ProbeHost): Promise<void> {
+  const questions = asHarness(tester, () => listQuestions(tester));
+  const findOpen = (verdicts: readonly LeftoverVerdict[] = ['suspect', 'kept']): Question[] =>
+    asHarness(tester, () => questions.filter((each) => isOpen(each, verdicts)));
+  const waitWhile = async (mayChange: (question: Question) => boolean, limitMicros: Micros): Promise<void> => {
+    for (let waited = 0; waited < limitMicros && findOpen().some(mayChange); waited += LOOK_MICROS)
+      await sleep(tester, LOOK_MICROS);
+  };
+  const runSteps = async (): Promise<void> => {
+    for (const step of host.steps) {
+      if (findOpen().length === 0) return;
+      await host.runAgain(step);
       // Pause, so that any resource closed in the meantime can be attributed to this step.
-      await sleep(this.#tester, IDLE);
+      await sleep(tester, IDLE);
     }
+  };
+
+  if (host.steps.length === 0 || findOpen().length === 0) return;
+  host.setProbing(true);
+  await sleep(tester, LOOK_MICROS);
+  await waitWhile(mayShrink, SHRINK_MICROS);
+  await runSteps();
+  if (findOpen(['suspect']).length > 0) {
+    // The failed request may still have been using the resource, so wait until all common timeouts have expired.
+    await waitWhile(() => true, WARNING_MICROS);
+    await runSteps();
+    await waitWhile(mayShrink, WARNING_MICROS);
   }
+  host.setProbing(false);
+}
+
+/** Whether a resource from a failed request is still open and unused, and has one of these verdicts. */
+function isOpen({ watched, leftover, usedMicros }: Question, verdicts: readonly LeftoverVerdict[]): boolean {
+  const { resource } = leftover;
+  const isUnused = !watched.guest.isDead && resource.site.open.has(resource) && resource.usedMicros === usedMicros;
+  return isUnused && verdicts.includes(judgeLeftover(watched, leftover));
 }
 
 function listQuestions(tester: Guest): Question[] {

@@ -3,7 +3,7 @@ import { inspect, stripVTControlCharacters } from 'node:util';
 import { partsOfError, type Guest } from '@barksim/processes';
 import { readCheckResult, textAt, type PlacedNote, type SourcePlace } from '@barksim/sim-core';
 import { shortenMessage } from './shorten-message.ts';
-import type { UnknownOutcomes } from './unknown-outcomes.ts';
+import { isCausedBy, type UnknownOutcomes } from './unknown-outcomes.ts';
 
 /** A thrown error, or a failure returned by the final check. */
 export interface Problem {
@@ -31,7 +31,7 @@ export function problemOf(error: unknown, { project }: Guest): Problem {
 export function expectationFor(error: unknown, isUndisturbed: boolean, unknown: UnknownOutcomes): string {
   if (error instanceof Error && error.name === 'AssertionError') return "the step's assertions hold";
   if (isUndisturbed) return 'without faults, the step does not throw';
-  if (unknown.isCauseOf(error))
+  if (isCausedBy(error, unknown))
     return (
       'the step does not throw. This error wraps another that is expected under faults. ' +
       'Rethrow its `cause`, or put attempt(() => …) around the call that threw the outer error'

@@ -8,6 +8,7 @@ import { findUnexercised, readOpenApi, type ApiRoutes } from '../recorded-reques
 import { Player, type Client } from '../recorded-requests/player.ts';
 import type { RecordedStep } from '../recorded-requests/recorded-requests.ts';
 import type { Recording } from '../recorded-requests/recording.ts';
+import { sleep } from '../watch/waiting.ts';
 import type { PlannedStep } from '../workload/planned-steps.ts';
 import type { TesterOptions } from '../workload/test-contract.ts';
 import type { StepContext } from '../workload/test-options.ts';
@@ -20,15 +21,11 @@ const IS_REFUSED = 'is refused, as in the recording';
 
 type Reasons = Map<string, Map<string, number[]>>;
 
-interface ReplayHost extends Pick<Client, 'sleep'> {
-  /** Whether a request in the current step got a redirect and also changed data. */
-  hasStored(): boolean;
-}
-
 export class Replay {
   readonly #guest: Guest;
   readonly #options: TesterOptions;
-  readonly #host: ReplayHost;
+  /** Whether a request in the current step got a redirect and also changed data. */
+  readonly #hasStored: () => boolean;
   readonly #players = new Map<Recording, Player>();
   /** Environment variables found so far, keyed by origin and name. Cached because their process may go down. */
   readonly #variables = new Map<string, string>();
@@ -39,10 +36,10 @@ export class Replay {
   /** The steps in which at least one request succeeded when replayed in recorded order. */
   readonly #succeeded = new Set<string>();
 
-  constructor(guest: Guest, options: TesterOptions, host: ReplayHost) {
+  constructor(guest: Guest, options: TesterOptions, hasStored: () => boolean) {
     this.#guest = guest;
     this.#options = options;
-    this.#host = host;
+    this.#hasStored = hasStored;
   }
 
   /** The HAR entry numbers of the requests that failed to replay, keyed by step name. */
@@ -61,7 +58,7 @@ export class Replay {
     const player = this.#players.get(recording) ?? new Player(recording);
     this.#players.set(recording, player);
     const findVariable = (variable: string): string | undefined => this.#findVariable(recording, variable);
-    const client = { fetch: this.#guest.globals!.fetch, sleep: this.#host.sleep, random, findVariable };
+    const client = { fetch: this.#guest.globals!.fetch, sleep: sleep.bind(null, this.#guest), random, findVariable };
     if (request !== undefined)
       return this.#playInOrder(name, random.pick(exchanges.filter(({ number }) => number === request)), player, client);
     const unreplayed = this.unreplayed[name] ?? [];
@@ -103,7 +100,7 @@ export class Replay {
     const { number, reply } = exchange;
     const problem = await this.#try(exchange, player, client);
     if (problem !== undefined) addReason(this.#problems, name, problem, number);
-    else if (isSuccess(reply) || (mayBeSuccess(reply) && this.#host.hasStored())) this.#succeeded.add(name);
+    else if (isSuccess(reply) || (mayBeSuccess(reply) && this.#hasStored())) this.#succeeded.add(name);
     else addReason(this.#refusals, name, mayBeSuccess(reply) ? ONLY_REDIRECTS : IS_REFUSED, number);
     if (problem !== undefined || !mayBeSuccess(reply)) throw REFUSED;
   }

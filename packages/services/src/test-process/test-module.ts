@@ -57,10 +57,7 @@ export class TestModule {
       if (this.#isLoaded)
         refuse('this barksim export has no effect in `setup`, `workload` or `finalCheck`: use barksim/inside instead');
     };
-    this.#barksim = createInert({
-      members: { ...TIME, ...checkers, defineScenario, httpKeyValue, recordedRequests },
-      onCall,
-    });
+    this.#barksim = createInert({ ...TIME, ...checkers, defineScenario, httpKeyValue, recordedRequests }, onCall);
   }
 
   readonly substitute = (specifier: string): object | undefined =>

@@ -30,7 +30,7 @@ import { watchedOf } from '../watch/watched-process.ts';
 import { idOfStep, type PlannedStep } from '../workload/planned-steps.ts';
 import type { TesterOptions, TestProgress } from '../workload/test-contract.ts';
 import type { TestFunctions } from '../workload/test-options.ts';
-import { LeakProbe } from './leak-probe.ts';
+import { probeLeaks } from './leak-probe.ts';
 import { PendingFetches } from './pending-fetches.ts';
 import { describeProblem, expectationFor, noteOf, problemOf, readFinalResult, type Problem } from './problems.ts';
 import { REFUSED, Replay } from './replay.ts';
@@ -50,8 +50,6 @@ const SETUP_LIMIT_MICROS: Micros = 10 * MINUTE;
 const FAILOVER_LIMIT_MICROS: Micros = 2 * MINUTE;
 /** The longest pause before failed steps run again. The `process/recovers` rule ignores errors older than 30 s. */
 const MAX_REPEAT_MICROS: Micros = 10 * SECOND;
-
-type Steps = NonNullable<TestFunctions['workload']>;
 
 const HANGING_CHECK = { problem: 'the final check has not returned', isCheckHanging: true };
 
@@ -86,10 +84,7 @@ export class TestRun {
     this.#unknown = unknown;
     this.#refuse = refuse;
     this.#lastNumber = Math.max(0, ...options.steps.map((step) => step.number));
-    this.#replay = new Replay(guest, options, {
-      sleep: (micros) => sleep(this.#guest, micros),
-      hasStored: () => this.#watch?.hasStored() === true,
-    });
+    this.#replay = new Replay(guest, options, () => this.#watch?.hasStored() === true);
     const { attempt, history } = createInside(guest);
     this.#context = {
       settings: copyData(options.settings, 'settings'),
@@ -106,10 +101,10 @@ export class TestRun {
   }
 
   async run(functions: TestFunctions): Promise<void> {
-    const { setup, workload = {}, finalCheck } = functions;
+    const { setup, finalCheck } = functions;
     this.#functions = functions;
     const guest = this.#guest;
-    const { steps, faultsEndMicros, healthChecks, unreachedTimers = [] } = this.#options;
+    const { steps, script, faultsEndMicros, healthChecks, unreachedTimers = [] } = this.#options;
     for (const site of unreachedTimers) guest.probe.sometimes(UNREACHED_TIMER + site);
     guest.handles.add({ keepsRunning: true, dispose: () => this.pendingFetches.dispose() });
     guest.exposed.set('progress', { read: () => this.#progress, locate: () => undefined });
@@ -121,7 +116,8 @@ export class TestRun {
     );
 
     for (const url of healthChecks) await this.#waitUntilReady(url);
-    const player = this.#createPlayer(workload);
+    // `serialRuns` intercepts the steps' requests to send them itself. That makes the steps throw, so ignore errors.
+    const player = script && new ScriptPlayer(guest, script, (step) => this.#call(step).catch(() => {}));
     if (this.#options.watchesSteps) this.#watch = new StepWatch(guest, this.#options);
     if (setup !== undefined) await this.#setUp(() => setup(this.#context));
     this.#update({ readyMicros: this.#nowMicros, problem: 'the workload has not finished' });
@@ -131,8 +127,8 @@ export class TestRun {
     }
     this.#delayBy(this.#nowMicros);
     const clients = [...new Set(steps.map(({ client }) => client))];
-    await Promise.all([...clients.map((client) => this.#runClient(client, workload)), ...this.#startBursts()]);
-    if (this.#watch !== undefined) await this.#repeatUnproven(this.#watch, workload);
+    await Promise.all([...clients.map((client) => this.#runClient(client)), ...this.#startBursts()]);
+    if (this.#watch !== undefined) await this.#repeatUnproven(this.#watch);
     if (this.#progress.replayedMicros !== undefined && (this.#watch !== undefined || this.#options.isSelfPaced))
       await this.#replay.report(this.#responses.filter(mayBeSuccess).map(({ route }) => route));
     // Also run the check before the data is wiped. This exposes a faulty check that empties its list of expected items,
@@ -149,18 +145,8 @@ export class TestRun {
     if (finalCheck !== undefined) await this.#checkUntilPassed(() => finalCheck(this.#context));
     if (this.#progress.problem !== null) return;
     // A profiling run doesn't check for leaks, and extra steps would distort its profile.
-    if (!this.#options.isSelfPaced) void this.#probeLeaks(workload);
-    if (this.#options.repeatsFailedSteps) await this.#repeat(workload);
-  }
-
-  /**
-   * Creates the runner for `serialRuns`. Errors from steps are ignored, because the runner intercepts their requests in
-   * order to send them itself, which makes the steps throw.
-   */
-  #createPlayer(workload: Steps): ScriptPlayer | undefined {
-    const { script } = this.#options;
-    if (script === undefined) return undefined;
-    return new ScriptPlayer(this.#guest, script, (step) => this.#call(step, workload).catch(() => {}));
+    if (!this.#options.isSelfPaced) void this.#probeLeaks();
+    if (this.#options.repeatsFailedSteps) await this.#repeat();
   }
 
   async #waitUntilReady(url: string): Promise<void> {
@@ -188,12 +174,12 @@ export class TestRun {
     if (problem !== undefined) await new Promise(() => {});
   }
 
-  async #runClient(client: number, workload: Steps): Promise<void> {
+  async #runClient(client: number): Promise<void> {
     const { steps, stepLimitMicros } = this.#options;
     for (const planned of steps.filter((each) => each.client === client)) {
       await sleep(this.#guest, planned.atMicros + this.#delayMicros - this.#nowMicros);
       const startMicros = this.#nowMicros;
-      if (!(await waitAtMost(this.#guest, this.#runStep(planned, workload), stepLimitMicros)))
+      if (!(await waitAtMost(this.#guest, this.#runStep(planned), stepLimitMicros)))
         this.#guest.note(() => `client ${client} stops waiting for ${planned.name} (${idOfStep(planned)})`);
       this.#delayBy(this.#nowMicros - startMicros);
     }
@@ -211,14 +197,14 @@ export class TestRun {
   }
 
   /** Retries unsuccessful steps until the time limit, since a rate limit may expire or a refusal may be a fluke. */
-  async #repeatUnproven(watch: StepWatch, workload: Steps): Promise<void> {
+  async #repeatUnproven(watch: StepWatch): Promise<void> {
     const { recoveryLimitMicros, stepLimitMicros } = this.#options;
     const sinceMicros = this.#nowMicros;
     while (watch.listUnproven().length > 0 && this.#nowMicros < sinceMicros + recoveryLimitMicros) {
       const waitedMicros = this.#nowMicros - sinceMicros;
       await sleep(this.#guest, Math.min(Math.max(MIN_RETRY_MICROS, waitedMicros), recoveryLimitMicros - waitedMicros));
       for (const name of watch.listUnproven())
-        await waitAtMost(this.#guest, this.#runStep(this.#planAgain(name), workload), stepLimitMicros);
+        await waitAtMost(this.#guest, this.#runStep(this.#planAgain(name)), stepLimitMicros);
     }
   }
 
@@ -231,7 +217,7 @@ export class TestRun {
     if (this.#options.isSelfPaced) this.#delayMicros += micros;
   }
 
-  async #runStep(planned: PlannedStep, workload: Steps): Promise<void> {
+  async #runStep(planned: PlannedStep): Promise<void> {
     const { name, client } = planned;
     const id = idOfStep(planned);
     const startMicros = this.#nowMicros;
@@ -242,7 +228,7 @@ export class TestRun {
     this.#watch?.begin(name);
     const endStep = findActivity(this.#guest)?.beginStep(`${name} (${id})`);
     try {
-      await this.#call(planned, workload);
+      await this.#call(planned);
       probe.count({ steps: { [name]: { outcomes: { ok: 1 } } } });
       this.#noteDuration(name, startMicros);
     } catch (error) {
@@ -283,12 +269,12 @@ export class TestRun {
   }
 
   /** Calls a step, and notes whether it is failing. */
-  async #call(planned: PlannedStep, workload: Steps): Promise<void> {
+  async #call(planned: PlannedStep): Promise<void> {
     const { name } = planned;
     const responsesBefore = this.#responses.length;
     let hasThrown = false;
     try {
-      if ((await this.#invoke(planned, workload)) === false) this.#warnOfFalse(name);
+      if ((await this.#invoke(planned)) === false) this.#warnOfFalse(name);
     } catch (error) {
       hasThrown = error !== NOTHING_TO_PICK && error !== REFUSED;
       throw error;
@@ -299,7 +285,7 @@ export class TestRun {
     }
   }
 
-  async #invoke(planned: PlannedStep, workload: Steps): Promise<unknown> {
+  async #invoke(planned: PlannedStep): Promise<unknown> {
     const { name, client } = planned;
     const context: ReplayContext = {
       ...this.#context,
@@ -308,7 +294,7 @@ export class TestRun {
       random: randomOf(planned),
       [REPLAY]: (step) => this.#replay.runStep(step, planned, context),
     };
-    return workload[name]!(context);
+    return this.#functions.workload![name]!(context);
   }
 
   #warnOfFalse(step: string): void {
@@ -326,23 +312,23 @@ export class TestRun {
    * Runs the failing steps again until they work, so that `process/recovers` has responses to check. Their errors are
    * only warnings, because the final check may have closed their clients.
    */
-  async #repeat(workload: Steps): Promise<void> {
+  async #repeat(): Promise<void> {
     const sinceMicros = this.#nowMicros;
     while (this.#failing.size > 0) {
       for (const name of this.#failing)
         await this.#runAgain(name, (planned) =>
-          this.#call(planned, workload).catch((error: unknown) => this.#warnOfRepeat(name, error)),
+          this.#call(planned).catch((error: unknown) => this.#warnOfRepeat(name, error)),
         );
       await sleep(this.#guest, Math.min(Math.max(SECOND, this.#nowMicros - sinceMicros), MAX_REPEAT_MICROS));
     }
   }
 
-  #probeLeaks(workload: Steps): Promise<void> {
-    return new LeakProbe(this.#guest, {
+  #probeLeaks(): Promise<void> {
+    return probeLeaks(this.#guest, {
       steps: [...new Set(this.#options.steps.map(({ name }) => name))],
-      runAgain: (name) => this.#runAgain(name, (planned) => this.#invoke(planned, workload).catch(() => {})),
+      runAgain: (name) => this.#runAgain(name, (planned) => this.#invoke(planned).catch(() => {})),
       setProbing: (isProbing) => this.#update({ isProbing }),
-    }).run();
+    });
   }
 
   /** Runs a step after the final check. */

@@ -2,7 +2,7 @@
 import { AssertionError } from 'node:assert';
 import type { PlacedProgram } from '@barksim/authoring/protocols';
 import { currentGuest, currentStack, locateCaller, MESSAGE_TYPES, type Guest } from '@barksim/processes';
-import { ScenarioError, type AnyProgram, type Host, type RuntimeProbe } from '@barksim/sim-core';
+import { ScenarioError, type Host, type RuntimeProbe } from '@barksim/sim-core';
 import { checksOf } from '../cluster-clients/http-key-value.ts';
 import { processNarrator } from '../process/narrator.ts';
 import { createServiceProgram, SERVICE, type ServiceOptions } from '../process/service-program.ts';
@@ -12,7 +12,7 @@ import type { TesterOptions } from '../workload/test-contract.ts';
 import type { TestDefinition } from '../workload/test-options.ts';
 import { findTestModule, RUNS_AGAIN, TestModule } from './test-module.ts';
 import { TestRun } from './test-run.ts';
-import { isNetworkError, UnknownOutcomes } from './unknown-outcomes.ts';
+import { isNetworkError } from './unknown-outcomes.ts';
 
 type DescribeProcess = (
   file: string,
@@ -31,23 +31,14 @@ export function createTester(definition: TestDefinition, describeProcess: Descri
     checks: checksOf(definition.functions),
     // The process exposes only the progress of the test.
     narrator: { ...processNarrator, node: () => '' },
-    createProgram: (group, cluster, rules) =>
-      createProgram(group, createOptions(group, cluster, rules), definition, recall),
-  };
-}
-
-function createProgram(
-  group: string,
-  options: ServiceOptions,
-  definition: TestDefinition,
-  recall: RecallSteps,
-): AnyProgram {
-  return {
-    ...createServiceProgram(group, options),
-    start(host: Host, plan: ScriptedTesterOptions) {
-      const { counts } = plan.script ?? {};
-      if (counts !== undefined) (host.probe as RuntimeProbe).count({ serialRuns: counts });
-      return createServiceProgram(group, optionsOfLife(options, definition, recall, plan)).start(host as never, null);
+    createProgram(group, cluster, rules) {
+      const options = createOptions(group, cluster, rules);
+      const start = (host: Host, plan: ScriptedTesterOptions) => {
+        const { counts } = plan.script ?? {};
+        if (counts !== undefined) (host.probe as RuntimeProbe).count({ serialRuns: counts });
+        return createServiceProgram(group, optionsOfLife(options, definition, recall, plan)).start(host as never, null);
+      };
+      return { ...createServiceProgram(group, options), start };
     },
   };
 }
@@ -65,7 +56,7 @@ function optionsOfLife(
       throw new ScenarioError(problem, locateCaller(currentStack()) ?? definition.locate());
     });
   const module = new TestModule(definition, recall, refuse);
-  const unknown = new UnknownOutcomes();
+  const unknown = new Set<unknown>();
   let run: TestRun | undefined;
   // Once the test is running, it reports its own errors.
   const onFailure = ({ uncaught, exitCode, project }: Guest): void => {

@@ -12,27 +12,14 @@ export function isNetworkError(error: unknown): boolean {
 }
 
 /**
- * Remembers errors that leave it unknown whether a call took effect: `fetch` network errors, and rejections inside a
- * step's `attempt(() => …)` wrapper, other than failed assertions. Errors are compared by identity.
+ * The errors that leave it unknown whether a call took effect: `fetch` network errors, and rejections inside a step's
+ * `attempt(() => …)` wrapper, other than failed assertions.
  */
-export class UnknownOutcomes {
-  readonly #errors = new WeakSet<object>();
-  /** Rejection values that aren't objects, since some clients reject with a string. */
-  readonly #primitives = new Set<unknown>();
+export type UnknownOutcomes = ReadonlySet<unknown>;
 
-  add(error: unknown): void {
-    if (Object(error) === error) this.#errors.add(error as object);
-    else this.#primitives.add(error);
-  }
-
-  has(error: unknown): boolean {
-    return this.#errors.has(error as object) || this.#primitives.has(error);
-  }
-
-  /** Whether this error, or any in its `cause` chain, was passed to `add`. */
-  isCauseOf(error: unknown): boolean {
-    const chain = new Set([error]);
-    for (const each of chain) if (each instanceof Error && each.cause !== undefined) chain.add(each.cause);
-    return [...chain].some((each) => this.has(each));
-  }
+/** Whether this error, or any in its `cause` chain, is one of `unknown`. */
+export function isCausedBy(error: unknown, unknown: UnknownOutcomes): boolean {
+  const chain = new Set([error]);
+  for (const each of chain) if (each instanceof Error && each.cause !== undefined) chain.add(each.cause);
+  return [...chain].some((each) => unknown.has(each));
 }

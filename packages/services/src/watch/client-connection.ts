@@ -15,7 +15,7 @@ export class ClientConnection {
   readonly connection: TcpConnection;
   /** Only set if the run is tracing calls. */
   readonly tracer: ConnectionTracer | undefined;
-  readonly #calls: OutgoingCalls;
+  readonly calls: OutgoingCalls;
   readonly #reader: ConnectionReader;
   readonly #watched: WatchedProcess;
   readonly #record: Resource;
@@ -29,7 +29,7 @@ export class ClientConnection {
     this.tracer = activity && new ConnectionTracer(activity, server, connection);
     const keepsBodies = activity !== undefined || watched.onRequest !== undefined;
     this.#reader = new ConnectionReader({ server, keepsBodies, decompress });
-    this.#calls = record.calls = new OutgoingCalls({
+    this.calls = record.calls = new OutgoingCalls({
       now: () => guest.clock.eventMicros,
       countRequest: () => guest.probe.countRequest(peer),
       onReply: (call) => callHistory.noteReply(record, call),
@@ -50,7 +50,7 @@ export class ClientConnection {
     const watched = this.#watched;
     const readings = this.#reader.fromClient(bytes);
     this.#noteSecrets(readings);
-    const calls = readings.flatMap((reading) => this.#calls.onSent(reading));
+    const calls = readings.flatMap((reading) => this.calls.onSent(reading));
     this.tracer?.onSent(readings, bytes.length);
     if (watched.onRequest !== undefined)
       for (const event of readings.flatMap(({ events }) => events))
@@ -72,23 +72,19 @@ export class ClientConnection {
   noteReceived(bytes: string): void {
     const readings = this.#reader.fromServer(bytes);
     this.#noteSecrets(readings);
-    for (const reading of readings) this.#calls.onReceived(reading);
+    for (const reading of readings) this.calls.onReceived(reading);
     this.tracer?.onReceived(readings, bytes.length);
   }
 
   /** Ends the pending calls. `cause` is an error code such as `ECONNRESET`, or `CLOSED` or `GIVEN_UP` from `wire`. */
   noteEnd(cause: string): void {
     const readings = this.#reader.end(cause);
-    for (const reading of readings) this.#calls.onEnd(reading);
+    for (const reading of readings) this.calls.onEnd(reading);
     this.tracer?.trace(readings);
   }
 
-  noteConnectUnanswered(): void {
-    this.#calls.onConnectUnanswered();
-  }
-
   noteRefused(): void {
-    this.#calls.onConnectFailed(refusalAt(this.connection.endpoints.remotePort));
+    this.calls.onConnectFailed(refusalAt(this.connection.endpoints.remotePort));
   }
 
   noteError(code: ConnectionError): void {

@@ -19,6 +19,9 @@ type Settle = (outcome: string) => void;
 
 /** A call that is waiting for a complete reply or, on a multiplexed connection, just for the response headers. */
 export interface OpenCall {
+  readonly call: Call;
+  /** Counts the call's outcome. */
+  readonly settle: Settle;
   readonly kind: string;
   readonly protocol: Protocol;
   /** When the call started, on the caller's monotonic clock. */
@@ -30,11 +33,6 @@ export interface OpenCall {
   hasLength?: boolean;
   /** The part of the response body that has arrived. */
   body?: BodyOutline;
-}
-
-interface CountedCall extends OpenCall {
-  readonly call: Call;
-  readonly settle: Settle;
 }
 
 /** The clock and callbacks of the process that owns the connection. */
@@ -51,9 +49,10 @@ export class OutgoingCalls {
   lastWork: Call | undefined = undefined;
   readonly #lastReplies: { readonly call: Call; readonly describe: () => ShownReply; readonly atMicros: Micros }[] = [];
   readonly #caller: Caller;
-  /** The calls that are waiting for a reply, oldest first. */
-  readonly #open: CountedCall[] = [];
-  #isUsed = false;
+  /** The pending calls, oldest first. For non-HTTP protocols, just the first call since the last reply. */
+  readonly open: OpenCall[] = [];
+  /** Whether either side has sent data. */
+  isUsed = false;
   /** Whether the server has sent data on a non-HTTP connection. */
   #isAnswered = false;
   /** Records the outcome of the connection attempt that `onConnectUnanswered` counted as a request. */
@@ -65,20 +64,10 @@ export class OutgoingCalls {
     this.#caller = caller;
   }
 
-  /** The pending calls, oldest first. For non-HTTP protocols, just the first call since the last reply. */
-  get open(): readonly OpenCall[] {
-    return this.#open;
-  }
-
   /** Returns the earliest of the recent calls that failed at or after `sinceMicros`. */
   findFailure(sinceMicros: Micros): { readonly kind: string; readonly outcome: string } | undefined {
     const failed = this.#lastReplies.find(({ atMicros, describe }) => atMicros >= sinceMicros && describe().isFailed);
     return failed && { kind: failed.call.kind, outcome: failed.describe().outcome };
-  }
-
-  /** Whether either side has sent data. */
-  get isUsed(): boolean {
-    return this.#isUsed;
   }
 
   #startRequest(): Settle {
@@ -89,11 +78,11 @@ export class OutgoingCalls {
 
   /** Counts an unanswered connection attempt as a request, since clients like `fetch` send nothing until connected. */
   onConnectUnanswered(): void {
-    if (!this.#isUsed) this.#awaitsConnection ??= this.#caller.countRequest();
+    if (!this.isUsed) this.#awaitsConnection ??= this.#caller.countRequest();
   }
 
   onConnectFailed(outcome: string): void {
-    (this.#open.shift()?.settle ?? this.#startRequest())(outcome);
+    (this.open.shift()?.settle ?? this.#startRequest())(outcome);
   }
 
   /** Records the calls in the bytes that were just sent, and returns those that faults can target. */
@@ -106,7 +95,7 @@ export class OutgoingCalls {
     }
     const targeted =
       protocol!.replies === 'status' ? this.#beginEach(calls, protocol!) : this.#beginOne(calls, protocol!);
-    this.#isUsed = true;
+    this.isUsed = true;
     for (const event of events) if (event.type === 'cancel') this.#onEvent(event);
     const medium = protocol!.refuse === undefined ? 'stream' : 'proxied';
     return targeted.map((call) => ({
@@ -124,17 +113,17 @@ export class OutgoingCalls {
   }
 
   #beginOne(calls: readonly Call[], protocol: Protocol): readonly Call[] {
-    if (!this.#isUsed) (this.#settleConnection = this.#startRequest())('one-way');
+    if (!this.isUsed) (this.#settleConnection = this.#startRequest())('one-way');
     const call =
       calls.find(({ isCommit }) => isCommit) ?? calls.find(({ isPreparation }) => !isPreparation) ?? calls[0];
     if (call === undefined) return [];
-    if (this.#open.length === 0) this.#begin(call, protocol, () => {});
+    if (this.open.length === 0) this.#begin(call, protocol, () => {});
     return [call];
   }
 
   #begin(call: Call, protocol: Protocol, settle: Settle): void {
-    const hasOpenedConnection = !this.#isUsed && protocol.replies === 'status' && protocol.isMultiplexed !== true;
-    this.#open.push({
+    const hasOpenedConnection = !this.isUsed && protocol.replies === 'status' && protocol.isMultiplexed !== true;
+    this.open.push({
       call,
       kind: call.kind,
       protocol,
@@ -148,8 +137,8 @@ export class OutgoingCalls {
     for (const event of events)
       if (event.type === 'reply' && this.#lastReplies.push({ ...event, atMicros: this.#caller.now() }) > KEPT_REPLIES)
         this.#lastReplies.shift();
-    const wasUsed = this.#isUsed;
-    this.#isUsed = true;
+    const wasUsed = this.isUsed;
+    this.isUsed = true;
     if (protocol?.replies === 'status') return events.forEach((event) => this.#onEvent(event));
     if (!wasUsed) this.#settleConnection = this.#startRequest();
     if (!this.#isAnswered) this.#settleConnection?.('connections');
@@ -166,11 +155,11 @@ export class OutgoingCalls {
   }
 
   #onEvent(event: CallEvent): void {
-    const at = 'call' in event ? this.#open.findIndex(({ call }) => call === event.call) : -1;
+    const at = 'call' in event ? this.open.findIndex(({ call }) => call === event.call) : -1;
     if (at < 0) return;
-    const open = this.#open[at]!;
+    const open = this.open[at]!;
     const { http } = open.call;
-    if (event.type === 'cancel') this.#open.splice(at, 1);
+    if (event.type === 'cancel') this.open.splice(at, 1);
     else if (event.type === 'reply') this.#complete(at);
     else if (event.type === 'reply-head') this.#onHead(open, at);
     // A body that simply ends with the connection can't be recognized as incomplete.
@@ -178,7 +167,7 @@ export class OutgoingCalls {
       (open.body ??= new BodyOutline()).add(event.bytes, 'latin1');
   }
 
-  #onHead(open: CountedCall, position: number): void {
+  #onHead(open: OpenCall, position: number): void {
     const { status, hasLength, outcome } = open.call.http!;
     open.status = status!;
     open.hasLength = hasLength;
@@ -189,6 +178,6 @@ export class OutgoingCalls {
   }
 
   #complete(position: number): void {
-    for (const call of this.#open.splice(position, 1)) this.#caller.onReply(call);
+    for (const call of this.open.splice(position, 1)) this.#caller.onReply(call);
   }
 }

@@ -1,7 +1,7 @@
 /** Records a process's or thread's activity and open resources. The built-in rules read it and report through it. */
 import { LONG_GRACE_PERIOD_MICROS } from '@barksim/authoring/internal';
-import type { Guest, TcpConnection, WriteQueue } from '@barksim/processes';
-import { MINUTE, type Micros, type NodeId, type Rule, type RuleFinding } from '@barksim/sim-core';
+import { findMachine, type Guest, type TcpConnection, type WriteQueue } from '@barksim/processes';
+import { MINUTE, type Micros, type NodeId, type Rule, type RuleFinding, type WorldView } from '@barksim/sim-core';
 import type { Call, Reading } from '@barksim/wire';
 import { CallHistory } from './call-history.ts';
 import { IncomingRequests, type IncomingRequest } from './incoming-requests.ts';
@@ -27,7 +27,7 @@ export interface RuleOptions {
   readonly ownPackages?: readonly string[] | undefined;
   /** Whether the program is a server from `barksim/servers`, whose internals are left out of reports. */
   readonly isReadyMade?: boolean;
-  /** Whether the program stands in for an external service. `serialRuns` compares the requests that it receives. */
+  /** Whether the program fakes an external service. `serialRuns` compares the requests that it receives. */
   readonly isStub?: boolean;
   /** Set if the run can't continue once the process restarts. */
   readonly isEssential?: boolean;
@@ -56,6 +56,16 @@ const watchedByGuest = new WeakMap<Guest, WatchedProcess>();
 
 export function watchedOf(guest: Guest): WatchedProcess {
   return watchedByGuest.get(guest)!;
+}
+
+/** Returns the processes and threads that are running on all nodes. */
+export function listWatched(view: WorldView): WatchedProcess[] {
+  const guests = Array.from({ length: view.nodeCount }, (_, id) => guestsOf(view, id)).flat();
+  return guests.map(watchedOf);
+}
+
+export function guestsOf(view: WorldView, id: NodeId): readonly Guest[] {
+  return view.isUp(id) ? (findMachine(view.stateOf(id))?.guests ?? []) : [];
 }
 
 export class WatchedProcess {

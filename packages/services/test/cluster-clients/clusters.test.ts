@@ -4,7 +4,7 @@ import { firstSeeds, runCampaign } from '@barksim/fuzzer';
 import { httpKeyValue } from '@barksim/services';
 import { callFromEventLoop, NO_FAULTS, runSeed, SECOND, type Scenario } from '@barksim/sim-core';
 import { SLOW } from '../../../../testing/test-kit.ts';
-import { findClusterGroups, withMembers } from '../../src/obligations/members.ts';
+import { findAlone, findClusterGroups } from '../../src/obligations/members.ts';
 import * as scenarios from '../fixtures/clusters/store.sim.ts';
 
 const run = (scenario: Scenario) => callFromEventLoop(() => runSeed(scenario, NO_FAULTS));
@@ -72,8 +72,9 @@ function findUnjoined(names: readonly string[], senders: object, calledGroup?: s
   };
   const nodes: any = { test: { test: {} } };
   for (const name of names) nodes[name[0]!] = { ...nodes[name[0]!], [name]: {} };
-  const obligations = withMembers({ ofCampaign: () => [] } as any, new Map(findClusterGroups(cluster, calledGroup)));
-  return obligations.ofCampaign({ nodes, senders } as any).map(({ subject }) => subject);
+  return [...new Map(findClusterGroups(cluster, calledGroup))]
+    .flatMap(([group, peers]) => findAlone({ nodes, senders } as any, group, peers))
+    .map(({ subject }) => subject);
 }
 
 it('treats a black box in another group as a peer, but ignores clients', () => {

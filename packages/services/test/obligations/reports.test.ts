@@ -4,7 +4,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { finalCheckReads, findBlindChecks } from '../../src/obligations/final-check.ts';
 import * as rules from '../../src/obligations/processes.ts';
 import { listSteps, listWrites } from '../../src/obligations/steps.ts';
-import { withTrials } from '../../src/obligations/trials.ts';
+import { listTrials } from '../../src/obligations/trials.ts';
 
 const LISTENING = { shop: { ports: ['80'] } };
 
@@ -189,7 +189,5 @@ it.each([
   [{ planned, tried: 5, problems: { 'PUT /a': { late: 1, hidden: 1 } } }, 'did not test PUT /a: hidden; late.'],
   [{ withoutTrials: { 'nothing writes': 1 } }, 'did not compare any data: nothing writes.'],
 ])('the trials %j have the gap: %s', (serialRuns, text) => {
-  expect(gapsIn(withTrials({ ofFirstRun: [], ofCampaign: () => [] }).ofCampaign({ serialRuns } as never))).toEqual(
-    gapWith(text),
-  );
+  expect(gapsIn(listTrials({ serialRuns } as never))).toEqual(gapWith(text));
 });

@@ -45,7 +45,7 @@ it.each([
 it('counts a slow refusal once, with its port', () => {
   const shop = new ScriptedProcess();
   const { client } = shop.connect();
-  client.noteConnectUnanswered();
+  client.calls.onConnectUnanswered();
   client.noteRefused();
   expect(shop.outcomes).toEqual(['refused:80']);
 });

@@ -110,7 +110,7 @@ export class ConnectionProxy implements ConnectionEvents, Interceptor {
   }
 
   onConnectUnanswered(): void {
-    this.#client.noteConnectUnanswered();
+    this.#client.calls.onConnectUnanswered();
   }
 
   onRefused(): void {

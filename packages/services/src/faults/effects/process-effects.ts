@@ -35,7 +35,7 @@ export class ProcessEffects {
    */
   stallMicros(dateMicros: number | undefined): Micros {
     const guest = this.#guest;
-    const fault = this.#find('stalls', ({ ppm }) =>
+    const fault = this.find('stalls', ({ ppm }) =>
       ppm === undefined ? dateMicros !== undefined && this.#isTurnOfPlace() : guest.jitter.chance(ppm),
     );
     if (fault === undefined) return 0;
@@ -56,27 +56,15 @@ export class ProcessEffects {
     return place !== '' && (count & (count + 1)) === 0;
   }
 
-  poolDelayMicros(): Micros {
-    return this.#find('slow-thread-pool')?.delayMicros ?? 0;
-  }
-
-  readDelayMicros(): Micros {
-    return this.#find('slow-reader')?.delayMicros ?? 0;
-  }
-
-  findsIpv6(): boolean {
-    return this.#find('dual-stack') !== undefined;
-  }
-
   onRequest({ closeAfterResponse }: ServedRequest): void {
-    const fault = this.#find('no-keep-alive', () => closeAfterResponse !== undefined);
+    const fault = this.find('no-keep-alive', () => closeAfterResponse !== undefined);
     if (fault !== undefined) closeAfterResponse!(fault.isSilent === true);
   }
 
   /** Call this before each write and after each read on an outgoing connection. */
   onTransfer({ middlebox, endpoints }: TcpConnection): void {
     if (middlebox?.action !== 'pass') return;
-    const fault = this.#find('dead-connection', (each) => {
+    const fault = this.find('dead-connection', (each) => {
       if (!each.peers.includes(endpoints.peer)) return false;
       const count = (this.#transfers.get(each) ?? 0) + 1;
       this.#transfers.set(each, count);
@@ -86,7 +74,7 @@ export class ProcessEffects {
   }
 
   /** Returns the first active fault of this kind that satisfies `applies`, and records that it took effect. */
-  #find<Kind extends FaultKind, Found extends Extract<Fault, { kind: Kind }>>(
+  find<Kind extends FaultKind, Found extends Extract<Fault, { kind: Kind }>>(
     kind: Kind,
     applies?: (fault: Found) => boolean,
   ): Found | undefined {

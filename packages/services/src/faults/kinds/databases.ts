@@ -1,15 +1,9 @@
 /** Database faults, which affect clients even though the network and the machine are healthy. */
 import type { AddedFaultKind } from '@barksim/authoring/internal';
-import {
-  formatDuration,
-  NODES_FIELD,
-  type Fault,
-  type Micros,
-  type ProgramFaultKind,
-  type RuntimeProbe,
-} from '@barksim/sim-core';
+import { formatDuration, NODES_FIELD, type Fault, type Micros, type RuntimeProbe } from '@barksim/sim-core';
 
-const slowCommits: AddedFaultKind<'slow-commits'> = {
+export const DATABASE_FAULTS: readonly AddedFaultKind[] = [
+{
   kind: 'slow-commits',
   family: 'load',
   summary: 'database commits take longer, and hold their locks while they wait',
@@ -18,9 +12,8 @@ const slowCommits: AddedFaultKind<'slow-commits'> = {
   needs: 'database',
   inWords: ({ nodes, extraMicros }, namesOf) =>
     `each commit on ${namesOf(nodes)} takes ${formatDuration(extraMicros)} longer`,
-};
-
-const terminatedSessions: AddedFaultKind<'terminated-sessions'> = {
+},
+{
   kind: 'terminated-sessions',
   family: 'load',
   summary: 'a database terminates all client sessions and rolls back their transactions',
@@ -29,9 +22,8 @@ const terminatedSessions: AddedFaultKind<'terminated-sessions'> = {
   needs: 'database',
   isMomentary: true,
   inWords: ({ nodes }, namesOf) => `${namesOf(nodes)} terminates all client sessions`,
-};
-
-const tooManyConnections: AddedFaultKind<'too-many-connections'> = {
+},
+{
   kind: 'too-many-connections',
   family: 'load',
   summary: 'a database reaches its connection limit and refuses new sessions with an error',
@@ -39,9 +31,7 @@ const tooManyConnections: AddedFaultKind<'too-many-connections'> = {
   fields: [NODES_FIELD],
   needs: 'database',
   inWords: ({ nodes }, namesOf) => `${namesOf(nodes)} refuses new sessions, because it has too many`,
-};
-
-export const DATABASE_FAULTS: readonly ProgramFaultKind[] = [slowCommits, terminatedSessions, tooManyConnections];
+}];
 
 /** The combined effect of the `slow-commits` and `too-many-connections` faults. */
 export interface DatabaseLoad {

@@ -1,8 +1,9 @@
 /** Process faults that are common in production but rare on a laptop. `effects/process-effects.ts` applies them. */
 import type { AddedFaultKind } from '@barksim/authoring/internal';
-import { formatDuration, NODES_FIELD, type ProgramFaultKind } from '@barksim/sim-core';
+import { formatDuration, NODES_FIELD } from '@barksim/sim-core';
 
-const stalls: AddedFaultKind<'stalls'> = {
+export const PROCESS_FAULTS: readonly AddedFaultKind[] = [
+{
   kind: 'stalls',
   family: 'processes',
   summary: 'time passes inside a handler, between two clock reads',
@@ -24,21 +25,8 @@ const stalls: AddedFaultKind<'stalls'> = {
     const extent = ppm === undefined ? 'between two clock reads' : `for ${formatDuration(stallMicros)}`;
     return `some handlers on ${namesOf(nodes)} stall ${extent}, as in a garbage collection`;
   },
-};
-
-const slowThreadPool: AddedFaultKind<'slow-thread-pool'> = {
-  kind: 'slow-thread-pool',
-  family: 'processes',
-  summary: 'asynchronous file operations, hashes and compression take longer, while network I/O is unaffected',
-  source: 'network file systems; password hashing that ties up all four libuv threads (`UV_THREADPOOL_SIZE`)',
-  fields: [NODES_FIELD, { name: 'delayMicros', type: 'micros', description: 'extra time per operation' }],
-  needs: 'signals',
-  inWords: ({ nodes, delayMicros }, namesOf) =>
-    `each asynchronous file operation, hash or compression on ${namesOf(nodes)} ` +
-    `takes ${formatDuration(delayMicros)} longer`,
-};
-
-const deadConnection: AddedFaultKind<'dead-connection'> = {
+},
+{
   kind: 'dead-connection',
   family: 'links',
   summary: 'one busy connection dies silently, while new ones work',
@@ -52,9 +40,8 @@ const deadConnection: AddedFaultKind<'dead-connection'> = {
   inWords: ({ nodes, peers }, namesOf) =>
     `one busy connection from ${namesOf(nodes)} to ${namesOf(peers)} will die without an error ` +
     '(only a heartbeat or a timeout that closes it can recover from this)',
-};
-
-const noKeepAlive: AddedFaultKind<'no-keep-alive'> = {
+},
+{
   kind: 'no-keep-alive',
   family: 'links',
   summary: 'HTTP/1 servers close the connection after each response',
@@ -67,9 +54,8 @@ const noKeepAlive: AddedFaultKind<'no-keep-alive'> = {
   inWords: ({ nodes, isSilent = false }, namesOf) =>
     `each HTTP response from ${namesOf(nodes)} closes its connection, ` +
     `${isSilent ? 'without' : 'with'} "Connection: close"`,
-};
-
-const slowReader: AddedFaultKind<'slow-reader'> = {
+},
+{
   kind: 'slow-reader',
   family: 'links',
   summary: 'nodes are slow to read from their connections, so chunks are merged and large writes from peers block',
@@ -78,9 +64,8 @@ const slowReader: AddedFaultKind<'slow-reader'> = {
   needs: 'connections',
   inWords: ({ nodes, delayMicros }, namesOf) =>
     `${namesOf(nodes)} reads its connections ${formatDuration(delayMicros)} late`,
-};
-
-const dualStack: AddedFaultKind<'dual-stack'> = {
+},
+{
   kind: 'dual-stack',
   family: 'links',
   summary: 'host names also resolve to unreachable IPv6 addresses',
@@ -90,13 +75,15 @@ const dualStack: AddedFaultKind<'dual-stack'> = {
   inWords: ({ nodes }, namesOf) =>
     `DNS lookups on ${namesOf(nodes)} also return an unreachable IPv6 address, ` +
     'so a failed connection throws an AggregateError',
-};
-
-export const PROCESS_FAULTS: readonly ProgramFaultKind[] = [
-  stalls,
-  deadConnection,
-  noKeepAlive,
-  slowReader,
-  dualStack,
-  slowThreadPool,
-];
+},
+{
+  kind: 'slow-thread-pool',
+  family: 'processes',
+  summary: 'asynchronous file operations, hashes and compression take longer, while network I/O is unaffected',
+  source: 'network file systems; password hashing that ties up all four libuv threads (`UV_THREADPOOL_SIZE`)',
+  fields: [NODES_FIELD, { name: 'delayMicros', type: 'micros', description: 'extra time per operation' }],
+  needs: 'signals',
+  inWords: ({ nodes, delayMicros }, namesOf) =>
+    `each asynchronous file operation, hash or compression on ${namesOf(nodes)} ` +
+    `takes ${formatDuration(delayMicros)} longer`,
+}];

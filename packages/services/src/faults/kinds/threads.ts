@@ -3,9 +3,10 @@
  * receives the next, unless it sleeps or syncs.
  */
 import type { AddedFaultKind } from '@barksim/authoring/internal';
-import { formatDuration, NODES_FIELD, type ProgramFaultKind } from '@barksim/sim-core';
+import { formatDuration, NODES_FIELD } from '@barksim/sim-core';
 
-const stalledThreads: AddedFaultKind<'stalled-threads'> = {
+export const THREAD_FAULTS: readonly AddedFaultKind[] = [
+{
   kind: 'stalled-threads',
   family: 'processes',
   summary: 'individual threads in a Linux program stall before a system call while the others keep running',
@@ -19,9 +20,8 @@ const stalledThreads: AddedFaultKind<'stalled-threads'> = {
   impairs: ({ nodes }) => nodes,
   inWords: ({ nodes, maxMicros }, namesOf) =>
     `some threads on ${namesOf(nodes)} stall for up to ${formatDuration(maxMicros)}`,
-};
-
-const batchedInputs: AddedFaultKind<'batched-inputs'> = {
+},
+{
   kind: 'batched-inputs',
   family: 'processes',
   summary: 'a Linux program wakes up late, and has to handle several messages and expired timers at once',
@@ -33,6 +33,4 @@ const batchedInputs: AddedFaultKind<'batched-inputs'> = {
   needs: 'threads',
   inWords: ({ nodes, maxMicros }, namesOf) =>
     `inputs to ${namesOf(nodes)} wait for up to ${formatDuration(maxMicros)}, and arrive together`,
-};
-
-export const THREAD_FAULTS: readonly ProgramFaultKind[] = [stalledThreads, batchedInputs];
+}];

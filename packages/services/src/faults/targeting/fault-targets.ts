@@ -3,7 +3,7 @@ import type { Cluster, Dependency, FaultPlan, FaultTargets, MemberGroup } from '
 import type { FaultKind, NodeId } from '@barksim/sim-core';
 import { findBlackBoxClusters } from '../../profile/election-timeout.ts';
 import type { ServiceProfile } from '../../profile/learn-profile.ts';
-import { findReplicated, groupsWith, withoutReadyMade, type GroupPath, type Traffic } from '../../profile/traffic.ts';
+import { findReplicated, groupsWith, ownGroupsOf, withoutReadyMade, type GroupPath, type Traffic } from '../../profile/traffic.ts';
 import { TEST_NODE } from '../../workload/planned-steps.ts';
 
 /** A replicated server whose nodes can fail over to each other. */
@@ -51,12 +51,11 @@ export function findMemberGroups(
   return Object.entries(groups).flatMap(([group, nodes]) => {
     const members = replicated.find((each) => each.includes(nodes[0]!));
     if (members === undefined) return [];
-    const callers = paths.flatMap(([from, to]) => (to === group ? (groups[from] ?? []) : []));
     return {
       nodes,
       members,
       replaceable: nodes.filter((node) => replaceable.includes(node)),
-      clients: callers.filter((node) => !members.includes(node)),
+      clients: callersOf(group, paths, cluster).filter((node) => !members.includes(node)),
     };
   });
 }
@@ -72,58 +71,45 @@ export function findPeers({ on }: FaultPlan, contacts: readonly GroupPath[], clu
 }
 
 /** Finds fault targets in the profiled traffic. It tracks groups, not nodes, because group sizes can vary by run. */
-export class TargetFinder {
-  readonly #faults: FaultPlan;
-  readonly #traffic: Traffic;
-  /** The time zones in use, so that `start-date` can start a run just before a change such as daylight saving time. */
-  readonly #zones: readonly string[];
-  #dateChanges: FaultTargets['dateChanges'];
+export function findTrafficTargets(faults: FaultPlan, traffic: Traffic, cluster: Cluster): Partial<FaultTargets> {
+  // Users don't redeploy a ready-made server such as Redis, and they trust its clock.
+  const own = faults.on ?? ownGroupsOf(cluster);
+  const readers = own.filter((group) => traffic.timeZones[group]?.[0] !== undefined);
+  return {
+    deployed: cluster.deployedGroups(own),
+    paths: faults.allows('idle-drop') ? findPaths(traffic, cluster) : [],
+    dependencies: findDependencies(traffic, cluster),
+    dateReaders: readers.flatMap((group) => cluster.roster.groups[group] ?? []),
+  };
+}
 
-  constructor(faults: FaultPlan, traffic: Traffic, hasStartDate: boolean) {
-    this.#faults = faults;
-    this.#traffic = traffic;
-    const zones = Object.values(traffic.timeZones).flat();
-    this.#zones = hasStartDate || !faults.allows('start-date') ? [] : [...new Set(zones)];
-  }
+/** Finds changes such as daylight saving time in the zones in use, so that a run can start just before one. */
+export function findDateTargets(timeZones: Traffic['timeZones'], { nodeKinds }: Cluster): Partial<FaultTargets> {
+  const zones = [...new Set(Object.values(timeZones).flat())];
+  return {
+    dateChanges: [...new Set(nodeKinds)].flatMap((kind) => zones.flatMap((zone) => kind.findDateChanges?.(zone) ?? [])),
+    usesLocalTime: zones.some((zone) => zone !== 'UTC'),
+  };
+}
 
-  find(cluster: Cluster): Partial<FaultTargets> {
-    const { on } = this.#faults;
-    const readyMade = cluster.readyMadeGroups;
-    // Users don't redeploy a ready-made server such as Redis, and they trust its clock.
-    const own = on ?? cluster.serverGroups?.filter((name) => !readyMade.includes(name)) ?? [];
-    const readers = own.filter((group) => this.#traffic.timeZones[group]?.[0] !== undefined);
-    return {
-      deployed: cluster.deployedGroups(own),
-      paths: this.#faults.allows('idle-drop') ? this.#findPaths(cluster) : [],
-      dependencies: this.#findDependencies(cluster),
-      dateReaders: readers.flatMap((group) => cluster.roster.groups[group] ?? []),
-      dateChanges: (this.#dateChanges ??= this.#findDateChanges(cluster)),
-      usesLocalTime: this.#zones.some((zone) => zone !== 'UTC'),
-    };
-  }
+/** Finds the node groups that the user's programs call. Calls from the test or a built-in server don't count. */
+function findDependencies(traffic: Traffic, cluster: Cluster): Dependency[] {
+  const paths = traffic.paths.filter(([from]) => from !== TEST_NODE && !cluster.readyMadeGroups.includes(from));
+  return groupsWith('connections', cluster)
+    .map((group) => ({ nodes: cluster.roster.groups[group]!, callers: callersOf(group, paths, cluster) }))
+    .filter(({ callers }) => callers.length > 0);
+}
 
-  /** Finds the node groups that the user's programs call. Calls from the test or a built-in server don't count. */
-  #findDependencies(cluster: Cluster): Dependency[] {
-    const { roster, readyMadeGroups } = cluster;
-    const paths = this.#traffic.paths.filter(([from]) => from !== TEST_NODE && !readyMadeGroups.includes(from));
-    return groupsWith('connections', cluster).flatMap((group) => {
-      const callers = paths.flatMap(([from, to]) => (to === group ? (roster.groups[from] ?? []) : []));
-      return callers.length === 0 ? [] : [{ nodes: roster.groups[group]!, callers }];
-    });
-  }
+function callersOf(group: string, paths: readonly GroupPath[], { roster }: Cluster): NodeId[] {
+  return paths.flatMap(([from, to]) => (to === group ? (roster.groups[from] ?? []) : []));
+}
 
-  #findPaths(cluster: Cluster): NonNullable<FaultTargets['paths']> {
-    const { groups } = cluster.roster;
-    const { paths, idlePaths } = this.#traffic;
-    return withoutReadyMade(paths, cluster).flatMap(([from, to]) => {
-      const nodes = groups[from] ?? [];
-      const peers = groups[to] ?? [];
-      const staysIdle = idlePaths.some((path) => path[0] === from && path[1] === to);
-      return peers.length === 0 ? [] : nodes.map((node) => ({ node, peers, staysIdle }));
-    });
-  }
-
-  #findDateChanges({ nodeKinds }: Cluster): NonNullable<FaultTargets['dateChanges']> {
-    return [...new Set(nodeKinds)].flatMap((kind) => this.#zones.flatMap((zone) => kind.findDateChanges?.(zone) ?? []));
-  }
+function findPaths({ paths, idlePaths }: Traffic, cluster: Cluster): NonNullable<FaultTargets['paths']> {
+  const { groups } = cluster.roster;
+  return withoutReadyMade(paths, cluster).flatMap(([from, to]) => {
+    const nodes = groups[from] ?? [];
+    const peers = groups[to] ?? [];
+    const staysIdle = idlePaths.some((path) => path[0] === from && path[1] === to);
+    return peers.length === 0 ? [] : nodes.map((node) => ({ node, peers, staysIdle }));
+  });
 }

@@ -19,7 +19,7 @@ import type { FaultNeeds } from '../../workload/draw-workload.ts';
 import { TEST_NODE } from '../../workload/planned-steps.ts';
 import { PROXY_ANSWERS } from '../effects/connection-proxy.ts';
 import { PROCESS_FAULTS } from '../kinds/processes.ts';
-import { findFailoverTargets, findMemberGroups, findPeers, needsProfile, TargetFinder } from './fault-targets.ts';
+import { findDateTargets, findFailoverTargets, findMemberGroups, findPeers, findTrafficTargets, needsProfile } from './fault-targets.ts';
 
 /** Fault kinds left out of the default random mix. Only runs that test one situation, such as a failover, use them. */
 const FOCUSED_KINDS: readonly FaultKind[] = [
@@ -55,7 +55,7 @@ export class ServiceFaults implements FaultSteering {
   readonly proxyCodes: readonly number[] = [...PROXY_ANSWERS.keys()];
   readonly #scenario: ExtendedScenario;
   readonly #faults: FaultPlan;
-  #targetFinder: TargetFinder | undefined;
+  #dateTargets: Partial<FaultTargets> | undefined;
 
   constructor(scenario: ExtendedScenario) {
     this.#scenario = scenario;
@@ -76,9 +76,9 @@ export class ServiceFaults implements FaultSteering {
       awaitsFailovers: profile.pace !== undefined,
     };
     if (!needsProfile(this.#faults, cluster)) return targets;
-    const hasStartDate = this.#scenario.startDateMillis !== undefined;
-    this.#targetFinder ??= new TargetFinder(this.#faults, traffic, hasStartDate);
-    return { ...this.#targetFinder.find(cluster), ...targets };
+    const picksDate = this.#scenario.startDateMillis === undefined && this.#faults.allows('start-date');
+    this.#dateTargets ??= findDateTargets(picksDate ? traffic.timeZones : {}, cluster);
+    return { ...findTrafficTargets(this.#faults, traffic, cluster), ...this.#dateTargets, ...targets };
   }
 
   describeBlackBoxes(): BlackBoxes {

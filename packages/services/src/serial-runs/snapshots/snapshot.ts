@@ -1,5 +1,5 @@
 /** A snapshot holds every node's data at one point in a run, as JSON. */
-import { tryParseJson } from '@barksim/sim-core';
+import { parseJson } from '../../recorded-requests/exchange.ts';
 
 export type Cell = null | boolean | number | string | readonly Cell[] | { readonly [key: string]: Cell };
 export type Row = Readonly<Record<string, Cell>>;
@@ -34,6 +34,5 @@ export interface DataSource {
 
 /** Parses a string that holds a JSON object or array. Any other string is returned unchanged. */
 export function cellOfText(text: string): Cell {
-  if (!/^\s*[[{]/.test(text)) return text;
-  return tryParseJson(text) ?? text;
+  return (parseJson(text) as Cell | undefined) ?? text;
 }

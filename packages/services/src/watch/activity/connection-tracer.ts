@@ -2,11 +2,11 @@
 import zlib from 'node:zlib';
 import type { TcpConnection } from '@barksim/processes';
 import type { Call, CallEvent, ConnectionStep, Protocol, Reading } from '@barksim/wire';
-import type { Delivery, GuestActivity } from './guest-activity.ts';
+import type { GuestActivity } from './guest-activity.ts';
 import { currentContext, type Context } from './origins.ts';
 import { traitsOf, UNKNOWN_PROTOCOL, type TracedCall } from './traced-call.ts';
 
-export class ConnectionTracer implements Delivery {
+export class ConnectionTracer {
   /** The group of the node at the other end. */
   readonly #server: string;
   readonly #activity: GuestActivity;
@@ -106,6 +106,7 @@ export class ConnectionTracer implements Delivery {
     this.#records.delete(call);
   }
 
+  /** Records that the server received `length` more bytes. `writtenBytes` is the total that it has written. */
   noteArrival(length: number, writtenBytes: number): void {
     this.#arrivedBytes += length;
     while (this.#inFlight.length > 0 && this.#inFlight[0]!.offset < this.#arrivedBytes) {
@@ -114,6 +115,7 @@ export class ConnectionTracer implements Delivery {
     }
   }
 
+  /** Returns the id of the oldest unhandled HTTP request with this method and path, such as `GET /cart`. */
   takeRequest(title: string): string | undefined {
     const at = this.#unhandled.findIndex((each) => each.title === title);
     return at < 0 ? undefined : this.#unhandled.splice(at, 1)[0]!.id;

@@ -18,6 +18,7 @@ import {
 import { GIVEN_UP, httpKind, shownBytes, textKind, type CallStart } from '@barksim/wire';
 import type { IncomingRequest } from '../incoming-requests.ts';
 import type { WatchedProcess } from '../watched-process.ts';
+import type { ConnectionTracer } from './connection-tracer.ts';
 import { FileTracer } from './file-tracer.ts';
 import {
   creatorOf,
@@ -37,21 +38,12 @@ import { placesOf, TracedCall, UNKNOWN_PROTOCOL } from './traced-call.ts';
 
 type Side = 'client' | 'server';
 
-/** Lets the server side of a connection update the client's trace. */
-export interface Delivery {
-  /** Records that the server received `length` more bytes. `writtenBytes` is the total that it has written. */
-  noteArrival(length: number, writtenBytes: number): void;
-  /** Returns the id of the oldest unhandled HTTP request with this method and path, such as `GET /cart`. */
-  takeRequest(title: string): string | undefined;
-  noteProcessEnd(side: Side): void;
-}
-
 /** Tracing state shared by all processes in a run. */
 interface SharedRecords {
   callCount: number;
   sqliteTransactionCount: number;
-  /** The client-side tracer for each connection, keyed by connection id. */
-  readonly deliveries: Map<number, Delivery>;
+  /** The client-side tracer for each connection, keyed by connection id. The server side updates it too. */
+  readonly deliveries: Map<number, ConnectionTracer>;
 }
 
 const sharedByRun = new WeakMap<ActivityTrace, SharedRecords>();
@@ -102,20 +94,15 @@ export class GuestActivity {
     this.#guest = guest;
     this.trace = trace;
     this.node = guest.nodeId;
-    if (!sharedByRun.has(trace))
-      sharedByRun.set(trace, {
-        callCount: 0,
-        sqliteTransactionCount: 0,
-        deliveries: new Map(),
-      });
-    this.#shared = sharedByRun.get(trace)!;
+    this.#shared = sharedByRun.get(trace) ?? { callCount: 0, sqliteTransactionCount: 0, deliveries: new Map() };
+    sharedByRun.set(trace, this.#shared);
   }
 
   get ownPackages(): readonly string[] | undefined {
     return this.#watched.options.ownPackages;
   }
 
-  get deliveries(): Map<number, Delivery> {
+  get deliveries(): Map<number, ConnectionTracer> {
     return this.#shared.deliveries;
   }
 
@@ -300,12 +287,9 @@ export class GuestActivity {
   }
 
   print(text: string): void {
-    const { origin, isOnStack } = currentContext();
-    const hasPlace = isOnStack === true && this.#watched.guest.device === undefined;
-    this.trace.addOutput(this.node, {
-      text: withProgramFrames(text),
-      ...(hasPlace && { place: placeOfCall(origin!.calls[0]!) }),
-    });
+    const place = this.locateCaller();
+    const hasPlace = place !== undefined && this.#guest.device === undefined;
+    this.trace.addOutput(this.node, { text: withProgramFrames(text), ...(hasPlace && { place }) });
   }
 }
 

@@ -79,24 +79,13 @@ function describeTimer(guest: Guest, timer: Timeout, nowMicros: Micros): Item | 
   const { isInterval, delayMicros, deadline } = timer;
   const resource = watchedOf(guest).resources.findInterval(timer);
   const place = findActivity(guest)?.timerPlaces.get(timer) ?? (isInterval ? resource?.site.source : undefined);
-  if (isInterval)
-    return (
-      resource && {
-        kind: 'timer',
-        noun: 'interval',
-        detail: textAt(` of ${formatDuration(delayMicros)}`, place),
-        place,
-        state: '',
-      }
-    );
+  if (isInterval) {
+    const detail = textAt(` of ${formatDuration(delayMicros)}`, place);
+    return resource && { kind: 'timer', noun: 'interval', detail, place, state: '' };
+  }
+  const detail = place === undefined ? ' set by Node.js or a package' : textAt('', place);
   const state = `due in ${roughly(Math.max(0, deadline!.wantedMicros - nowMicros))}`;
-  return {
-    kind: 'timer',
-    noun: 'timer',
-    detail: place === undefined ? ' set by Node.js or a package' : textAt('', place),
-    place,
-    state,
-  };
+  return { kind: 'timer', noun: 'timer', detail, place, state };
 }
 
 function describeResource(
