@@ -98,10 +98,9 @@ function withPrismaUrl(env: Variables, prisma: Prisma | undefined, main: Databas
 
 /** Adds the servers, stubs, logins and variables that a dry run showed to be missing from the draft. */
 export function amend(draft: Draft, dryRun: DryRun): Draft {
-  const connected = withLogins(
-    dryRun.connections.reduce((each, connection) => withConnection(each, connection, dryRun), draft),
-    dryRun,
-  );
+  let connected = draft;
+  for (const connection of dryRun.connections) connected = withConnection(connected, connection, dryRun);
+  for (const server of databasesOf(connected.servers)) connected = withLogin(connected, server, dryRun);
   // A service that already logs in has working database defaults, which sample values would override.
   const main = mainDatabaseOf(draft.servers);
   const lacksLogin =
@@ -196,10 +195,6 @@ function findLogin(draft: Draft, server: Server<DatabaseKind>, { logins }: DryRu
   const usual = server.kind.login;
   const own = logins.filter((login) => leadsTo(login, server, draft) && (login.user || usual.user === undefined));
   return own.find(({ database = usual.database }) => database !== usual.database) ?? own[0];
-}
-
-function withLogins(draft: Draft, dryRun: DryRun): Draft {
-  return databasesOf(draft.servers).reduce((each, server) => withLogin(each, server, dryRun), draft);
 }
 
 function withLogin(draft: Draft, server: Server<DatabaseKind>, dryRun: DryRun): Draft {

@@ -26,25 +26,25 @@ export interface Login extends Address {
 }
 
 /** Everything that `templates/observer.cjs` reported during a dry run. */
-interface Observations {
+class Observations {
   /** Environment variables that were missing or empty when the service read them. */
-  readonly unset: string[];
-  readonly connections: Connection[];
-  readonly logins: Login[];
+  readonly unset: string[] = [];
+  readonly connections: Connection[] = [];
+  readonly logins: Login[] = [];
   /** PostgreSQL servers that the service asked for TLS. */
-  readonly tlsRequests: Address[];
+  readonly tlsRequests: Address[] = [];
   /** Servers on which the service created tables after it started listening. */
-  readonly lateTables: Address[];
+  readonly lateTables: Address[] = [];
   /** Files that the service tried to read but didn't find. */
-  readonly missingFiles: string[];
+  readonly missingFiles: string[] = [];
   /** The `code` of each error that was uncaught or logged to the console. */
-  readonly errorCodes: string[];
-  readonly ports: number[];
+  readonly errorCodes: string[] = [];
+  readonly ports: number[] = [];
   /** Routes found in Express, Fastify or a file-based router, such as `GET /orders/:id`. */
-  readonly routes: string[];
+  readonly routes: string[] = [];
   /** Routes that the dry run probed with a request. */
-  readonly requests: string[];
-  readonly responses: { readonly route: string; readonly port: number; readonly status: number }[];
+  readonly requests: string[] = [];
+  readonly responses: { readonly route: string; readonly port: number; readonly status: number }[] = [];
 }
 
 export interface DryRun extends Observations {
@@ -132,20 +132,8 @@ function findGaps(scenario: Scenario, report: RunReport): Promise<Gap[]> {
   return callFromEventLoop(() => findRunGaps(scenario, report, (more) => runSeed(scenario, NO_FAULTS, more)));
 }
 
-function observationsIn(coverage: object): Observations {
-  const found: Observations = {
-    unset: [],
-    connections: [],
-    logins: [],
-    tlsRequests: [],
-    lateTables: [],
-    missingFiles: [],
-    errorCodes: [],
-    ports: [],
-    routes: [],
-    requests: [],
-    responses: [],
-  };
+function observationsIn(coverage: object): Readonly<Observations> {
+  const found = new Observations();
   for (const name of Object.keys(coverage).filter((each) => each.startsWith(OBSERVED))) {
     const [kind, value] = JSON.parse(name.slice(OBSERVED.length)) as [keyof Observations, never];
     found[kind].push(value);

@@ -4,7 +4,6 @@ import path from 'node:path';
 import { findFiles, type Package } from '../repository/packages.ts';
 import { commandsOf } from '../repository/scripts.ts';
 import { installedVersion, isAtLeast } from '../repository/versions.ts';
-import type { Template } from './templates.ts';
 
 export interface Framework {
   readonly name: string;
@@ -16,8 +15,8 @@ export interface Framework {
   readonly env?: Readonly<Record<string, string>>;
   /** The server's entry file, followed by its arguments. */
   readonly server: readonly [file: string, ...args: string[]];
-  /** The template for the entry file, if `init` has to write one. */
-  readonly template?: Template;
+  /** The name of the template for the entry file, if `init` has to write one. */
+  readonly template?: string;
   /** Matches API route files and captures their URL path. */
   readonly routeFile?: RegExp;
 }

@@ -17,20 +17,19 @@ import {
 } from '@barksim/project';
 import type { Outcome, Terminal } from '../terminal.ts';
 import { describeLimit, findPrisma, listMissingPackages } from '../prisma/find-prisma.ts';
-import { isFile, nearestWith, relativePath, type Package } from '../repository/packages.ts';
+import { isFile, relativePath, type Package } from '../repository/packages.ts';
 import { callsDocker } from '../repository/scripts.ts';
 import { Consent } from './consent.ts';
 import type { Assessment } from './examine-service.ts';
 import { hasDatabaseClient, systemPackagesOf } from './find-servers.ts';
 import type { TestedScenario } from './first-test.ts';
-import { signed, stateOf, writeFiles, type Files } from './project-files.ts';
+import { signed, stateOf, writeFiles } from './project-files.ts';
 import { findRecording, linesToAdd, RECORDED_REQUESTS } from './recording.ts';
-import type { SystemPackage } from './server-kinds.ts';
 import { findServices } from './start-command.ts';
 import { askForData, readAnswer, recallAnswer, type Schema } from './starting-data.ts';
 import { readTemplate } from './templates.ts';
 import { commandLine, examineProject, isEmpty, type Context, type UserProject } from './user-project.ts';
-import { workflowOf } from './workflow.ts';
+import { workflowFile } from './workflow.ts';
 
 /** A command to try next, and what it does. */
 type Hint = [command: string, effect: string];
@@ -40,8 +39,6 @@ const OUTPUT_LINES = 8;
 const MAX_LINE_LENGTH = 1_500;
 /** Matches a stack trace and captures its first two frames. */
 const OUTER_FRAMES = /((?: at [^:]+:\d+\)?){2})(?: at [^:]+:\d+\)?)+/g;
-/** The CI workflow's path, relative to the repository root. GitHub ignores workflows anywhere else. */
-const WORKFLOW = '.github/workflows/barksim.yml';
 const LOCK_FILES = ['package-lock.json', 'pnpm-lock.yaml', 'yarn.lock', 'bun.lock'];
 const FOR_SCHEMA = 'set up the database (working in a temporary copy of your project)';
 const VERDICTS = {
@@ -131,7 +128,8 @@ async function initWorkflow(context: Context, files: readonly string[]): Promise
   const { terminal, project } = context;
   const loaded = await loadScenarioFiles(await findLayout(project.directory));
   const names = loaded.flatMap(({ scenarios }) => scenarios.map(({ name }) => name));
-  writeFiles(terminal, await workflowFile(context, names, systemPackagesOf(findServices(project)[0] ?? project)));
+  const systemPackages = systemPackagesOf(findServices(project)[0] ?? project);
+  writeFiles(terminal, await workflowFile(project, names, systemPackages));
   printParagraph(
     terminal,
     `This project already has scenarios, so \`init\` didn't add one. The workflow runs ${names.join(', ')}.`,
@@ -350,7 +348,7 @@ async function addTest(context: Context, working: WorkingScenario): Promise<Outc
   const { scenario, files, systemPackages, hint } = working;
   const { placeTest } = await import('./place-test.ts');
   const test = await placeTest(project, scenario, consent);
-  const workflow = await workflowFile(context, [scenario.name], systemPackages, scenario.seeds);
+  const workflow = await workflowFile(project, [scenario.name], systemPackages, scenario.seeds);
   writeFiles(terminal, { ...files, [path.join(directory, test.file)]: test.text, ...workflow });
   warnAboutInstallation(terminal, project);
   if (!findScenarioFiles(await findLayout(directory)).includes(path.join(directory, scenario.file))) {
@@ -374,17 +372,6 @@ async function addTest(context: Context, working: WorkingScenario): Promise<Outc
   return 'pass';
 }
 
-async function workflowFile(
-  { project }: Context,
-  names: readonly string[],
-  systemPackages: readonly SystemPackage[],
-  maxSeeds = Infinity,
-): Promise<Files> {
-  const repository = repositoryOf(project);
-  const text = await workflowOf(project, { repository, names, systemPackages, maxSeeds });
-  return { [path.join(repository, WORKFLOW)]: text };
-}
-
 function barksimLine(project: UserProject, args: string): string {
   // Yarn 1 drops the `--` separator.
   if (project.agent === 'yarn' && args.includes(' -- ')) return `npx barksim ${args}`;
@@ -401,14 +388,10 @@ function printHints(terminal: Terminal, { directory }: UserProject, hints: reado
   terminal.printRows([...move, ...hints]);
 }
 
-function repositoryOf({ directory }: UserProject): string {
-  return nearestWith('.git', directory) ?? directory;
-}
-
 function warnAboutInstallation(terminal: Terminal, project: UserProject): void {
   const { directory, packages } = project;
   const [, tarball] = /^file:(.*)/.exec(packages['barksim'] ?? '') ?? [];
-  if (tarball !== undefined && !path.resolve(directory, tarball).startsWith(repositoryOf(project) + path.sep))
+  if (tarball !== undefined && !path.resolve(directory, tarball).startsWith(project.repository + path.sep))
     terminal.print(`\nThe workflow cannot install ${tarball}. Copy it into the repository and install it from there.`);
   const needed = LOCK_FILES.concat(tarball ?? []).map((name) => path.resolve(directory, name));
   for (const file of needed.filter((each) => isFile(each) && findIgnoredPart(each, directory) !== undefined))

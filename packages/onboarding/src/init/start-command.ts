@@ -73,7 +73,7 @@ export function findServices(project: Package): Package[] {
 /** Works out how to start a package. Prefers source files to build output, which may be stale. */
 export function findStartCommand(owner: Package): StartCommand | undefined {
   const withFile = (command: StartCommand): StartCommand[] => {
-    const file = findSource(owner.directory, command.file) ?? findProgram(owner.directory, command.file);
+    const file = findEntry(owner, command.file);
     return file === undefined ? [] : [withTranspiler(owner, { ...command, file })];
   };
   const [scripted] = commandsInScripts(owner).flatMap(withFile);
@@ -98,7 +98,7 @@ function frameworkStart(owner: Package): StartCommand | undefined {
   const [file, ...args] = framework.server;
   const last = commandsOf(owner, 'start').at(-1);
   const own = last && readCommand(owner, last);
-  const source = own && (findSource(owner.directory, own.file) ?? findProgram(owner.directory, own.file));
+  const source = own && findEntry(owner, own.file);
   const isWrapper = source !== undefined && !isBuild({ file: source }) && !source.startsWith('.');
   const usual = {
     file,
@@ -133,9 +133,7 @@ function readCommand(owner: Package, { words, env }: ScriptCommand): StartComman
     return { ...command, file: `${sourceRoot}/${entryFile}` };
   }
   if (program === 'fastify' && rest[0] === 'start') {
-    const plugins = rest.flatMap(
-      (word) => findSource(owner.directory, word) ?? findProgram(owner.directory, word) ?? [],
-    );
+    const plugins = rest.flatMap((word) => findEntry(owner, word) ?? []);
     return { ...command, file: 'node_modules/fastify-cli/cli.js', args: ['start', ...plugins.slice(-1)] };
   }
   if (!RUNS_PROGRAMS.test(program)) return undefined;
@@ -144,8 +142,7 @@ function readCommand(owner: Package, { words, env }: ScriptCommand): StartComman
   const parts = rest
     .map((word) => (word === '.' ? (owner.main ?? 'index') : word))
     .flatMap((word) => (PRELOADS.includes(word.split('=')[0]!) ? word.split('=') : word));
-  const isProgram = (word: string): boolean =>
-    (findSource(owner.directory, word) ?? findProgram(owner.directory, word)) !== undefined;
+  const isProgram = (word: string): boolean => findEntry(owner, word) !== undefined;
   const at = parts.findIndex((word, index) => !WITH_VALUE.includes(parts[index - 1] ?? '') && isProgram(word));
   if (at < 0) return undefined;
   const nodeOptions = parts
@@ -157,6 +154,10 @@ function readCommand(owner: Package, { words, env }: ScriptCommand): StartComman
   const usesTsx = [program, ...parts.slice(0, at)].some((word) => /^tsx(?:\/esm)?$/.test(word));
   if (usesTsx && installedVersion(owner, 'reflect-metadata') !== undefined) nodeOptions.unshift('--import', 'tsx');
   return { file: parts[at]!, env, args: parts.slice(at + 1), nodeOptions };
+}
+
+function findEntry({ directory }: Package, name: string): string | undefined {
+  return findSource(directory, name) ?? findProgram(directory, name);
 }
 
 /** Resolves a path the way `node` does, but also tries TypeScript extensions. */

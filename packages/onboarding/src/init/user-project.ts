@@ -17,6 +17,8 @@ export interface Context {
 
 /** The nearest package, or the working directory if there is no `package.json`. */
 export interface UserProject extends Package {
+  /** The absolute path of the repository root. */
+  readonly repository: string;
   /** The commands that `npm test` runs, with nested scripts expanded. Empty if the project has no tests. */
   readonly testScript: string;
   /** Whether `.js` files are ES modules. */
@@ -48,6 +50,7 @@ export async function examineProject(project: Project): Promise<UserProject> {
   const [, running, version] = /^(\w+)\/(\d+)/.exec(project.env['npm_config_user_agent'] ?? '') ?? [];
   return {
     ...manifest,
+    repository: nearestWith('.git', directory) ?? directory,
     testScript: script.includes('no test specified') ? '' : script,
     isModule,
     isTypeScript,

@@ -2,32 +2,30 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { findLayout } from '@barksim/project';
+import { relativePath } from '../repository/packages.ts';
+import type { Files } from './project-files.ts';
 import { readTemplate } from './templates.ts';
 import type { SystemPackage } from './server-kinds.ts';
 import { commandLine, type UserProject } from './user-project.ts';
 
 /** The directory that the workflow template passes to `--out`. */
 const OUT_DIRECTORY = 'barksim-failures';
+/** The workflow's path, relative to the repository root. GitHub ignores workflows anywhere else. */
+const WORKFLOW = '.github/workflows/barksim.yml';
 
-export interface WorkflowOptions {
-  /** The absolute path of the repository root. */
-  readonly repository: string;
-  /** The names of the scenarios. */
-  readonly names: readonly string[];
-  /** The real servers that the jobs must install. */
-  readonly systemPackages: readonly SystemPackage[];
-  /** The maximum number of seeds to run for a pull request. */
-  readonly maxSeeds: number;
-}
-
-export async function workflowOf(project: UserProject, options: WorkflowOptions): Promise<string> {
-  const { repository, names, systemPackages, maxSeeds } = options;
-  const inRepository = (file: string): string => path.relative(repository, file).replaceAll(path.sep, '/') || '.';
+/** Returns a workflow that installs the servers and runs the named scenarios, with `maxSeeds` per pull request. */
+export async function workflowFile(
+  project: UserProject,
+  names: readonly string[],
+  systemPackages: readonly SystemPackage[],
+  maxSeeds = Infinity,
+): Promise<Files> {
+  const inRepository = (file: string): string => relativePath(project.repository, file) || '.';
   const hasManifest = fs.existsSync(path.join(project.directory, 'package.json'));
   const failures = hasManifest ? (await findLayout(project.directory)).failures : path.resolve('sim/failures');
   // A run that resembles a saved failure is written next to that failure instead of to --out, so upload both folders.
   const uploaded = new Set([path.join(project.directory, OUT_DIRECTORY), failures].map(inRepository));
-  return readTemplate('workflow.yml')
+  const text = readTemplate('workflow.yml')
     .replace('- run: npm ci', (step) => [...installationSteps(systemPackages), step].join('\n      '))
     .replace('working-directory: .', () => `working-directory: ${inRepository(project.directory)}`)
     .replace(/(?<=path: \|\n)( +).*/s, (_all, margin: string) =>
@@ -38,6 +36,7 @@ export async function workflowOf(project: UserProject, options: WorkflowOptions)
     .replace('npm ci', setupOf(project) + commandLine(project, 'frozen'))
     .replaceAll('npx barksim', commandLine(project, 'execute-local', 'barksim'))
     .replace('[counter]', () => `[${names.map((name) => JSON.stringify(name)).join(', ')}]`);
+  return { [path.join(project.repository, WORKFLOW)]: text };
 }
 
 /** Returns the CI steps that install the servers. Conda packages go in `~/.barksim`, where barksim looks for them. */

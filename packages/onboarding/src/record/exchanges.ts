@@ -6,6 +6,8 @@ import type { Header, RecorderEvent, RequestStart, Timed } from './events.ts';
 export interface Exchange extends Timed<RequestStart> {
   /** The id of the recorded Node.js process that sent the request. Undefined for any other client. */
   readonly clientPid: number | undefined;
+  /** The request handler that sent this request, if any. */
+  readonly caller?: string | undefined;
   readonly bodies: Readonly<Record<'request-body' | 'response-body', Buffer[]>>;
   readonly response: Timed<{ readonly status: number; readonly headers: readonly Header[] }>;
   changedFiles?: readonly string[];
@@ -27,15 +29,15 @@ type OpenExchange = Omit<Exchange, 'response'> & { response?: Exchange['response
  * the rest count as the service.
  */
 export function readTraffic(eventsFile: string, servicePort: number | undefined): Traffic {
-  const { all, callers } = joinEvents(readEvents(eventsFile));
+  const all = joinEvents(readEvents(eventsFile));
   const handlersOf = (isWanted: (each: OpenExchange) => boolean): Set<string> =>
     new Set(all.filter(isWanted).map(({ handler }) => handler));
   const atPort = handlersOf(({ port }) => port !== undefined && port === servicePort);
-  const called = handlersOf(({ id, handler }) => (callers.get(id) ?? handler) !== handler);
+  const called = handlersOf(({ caller, handler }) => caller !== undefined && caller !== handler);
   const isToService = ({ handler }: OpenExchange): boolean =>
     atPort.size > 0 ? atPort.has(handler) : !called.has(handler);
   // Skip calls from the service to itself, such as Next.js following a redirect. It will repeat them in a simulation.
-  const own = all.filter((each) => isToService(each) && callers.get(each.id) !== each.handler);
+  const own = all.filter((each) => isToService(each) && each.caller !== each.handler);
   return {
     exchanges: own.filter((each): each is Exchange => each.response !== undefined),
     others: all.filter((each) => !isToService(each)),
@@ -50,22 +52,17 @@ function readEvents(file: string): Timed<RecorderEvent>[] {
   return lines.map((line) => JSON.parse(line)).map((event) => ({ ...event, atMillis: event.atMillis + offsetMillis }));
 }
 
-/** Groups events by request. `callers` maps each request id to the handler that sent the request. */
-function joinEvents(events: readonly Timed<RecorderEvent>[]): {
-  all: OpenExchange[];
-  callers: Map<string, string | undefined>;
-} {
+function joinEvents(events: readonly Timed<RecorderEvent>[]): OpenExchange[] {
   const exchanges = new Map<string, OpenExchange>();
   const connections = new Map<string, { pid: number; caller: string | undefined }>();
-  const callers = new Map<string, string | undefined>();
   for (const event of events) {
     if (event.kind === 'connect') {
       connections.set(`${event.clientPort} ${event.port}`, event);
     } else if (event.kind === 'request') {
       const connection = connections.get(`${event.clientPort} ${event.port}`);
       const clientPid = event.port === undefined ? event.pid : connection?.pid;
-      callers.set(event.id, connection?.caller);
-      exchanges.set(event.id, { ...event, clientPid, bodies: { 'request-body': [], 'response-body': [] } });
+      const bodies = { 'request-body': [], 'response-body': [] };
+      exchanges.set(event.id, { ...event, clientPid, caller: connection?.caller, bodies });
     } else if (event.kind === 'response') {
       exchanges.get(event.id)!.response = event;
     } else if (event.kind === 'changed-files') {
@@ -74,7 +71,7 @@ function joinEvents(events: readonly Timed<RecorderEvent>[]): {
       exchanges.get(event.id)!.bodies[event.kind].push(Buffer.from(event.base64, 'base64'));
     }
   }
-  return { all: [...exchanges.values()].sort((left, right) => left.atMillis - right.atMillis), callers };
+  return [...exchanges.values()].sort((left, right) => left.atMillis - right.atMillis);
 }
 
 /** Whether a test wrote a row outside any request handler, and early enough for a later request to see it. */

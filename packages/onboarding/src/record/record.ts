@@ -2,17 +2,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { findWriteProblem } from '@barksim/fuzzer';
-import {
-  findLayout,
-  findScenarioFiles,
-  loadScenarioFiles,
-  UsageError,
-  withinProject,
-  type Project,
-} from '@barksim/project';
+import { findLayout, findScenarioFiles, loadScenarioFiles, unknownName, UsageError, withinProject, type Project } from '@barksim/project';
 import { withStableIds } from '@barksim/servers/internal';
 import { allowingMissingRows } from '@barksim/services/internal';
-import { counted, didYouMean, type Scenario } from '@barksim/sim-core';
+import { counted, type Scenario } from '@barksim/sim-core';
 import { graphQlOperation, isSuccess, isWrite, outcomeOfReply } from '@barksim/wire';
 import type { Outcome, Terminal } from '../terminal.ts';
 import { readPackage } from '../repository/packages.ts';
@@ -99,8 +92,7 @@ async function findScenario(directory: string, name: string): Promise<{ scenario
     if (scenario !== undefined) return { scenario, files: filesBeside(file, name) };
   }
   const names = loaded.flatMap(({ scenarios }) => scenarios.map((each) => each.name));
-  const hint = didYouMean(name, names) || '; run `barksim init` first, or choose a scenario with --scenario';
-  throw new UsageError(`unknown scenario ${JSON.stringify(name)}${hint}`);
+  throw unknownName('scenario', name, names, 'run `barksim init` first, or choose a scenario with --scenario');
 }
 
 function filesBeside(scenarioFile: string, name: string): Files {

@@ -4,16 +4,9 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { stampFiles } from '@barksim/servers/file-changes';
-import {
-  findActions,
-  isSqliteFile,
-  ProjectCopy,
-  restoreOutputs,
-  type Mail,
-  type ServerActions,
-} from '@barksim/servers/internal';
+import { findActions, isSqliteFile, LiveServer, ProjectCopy, restoreOutputs, type Mail, type ServerActions } from '@barksim/servers/internal';
 import type { Fixtures } from '../temporary-servers/fixtures.ts';
-import { startTemporaryServer } from '../temporary-servers/start-server.ts';
+import { startTemporaryServer, type TemporaryOptions } from '../temporary-servers/start-server.ts';
 import { TemporaryNetwork, type ConfinedCommand } from '../temporary-servers/temporary-network.ts';
 import type { TemporaryServer } from '../temporary-servers/temporary-server.ts';
 import { COPY_VARIABLE, EVENTS_VARIABLE, NODE_ENV_VARIABLE } from './events.ts';
@@ -26,12 +19,9 @@ import type { CommandEnvironment } from './environment.ts';
 /** The script to preload into recorded processes. In the bundle it is CommonJS, so that older Node.js can load it. */
 const RECORDER = '../../dist/record/recorder.js';
 
-export interface SessionOptions extends CommandEnvironment {
+export interface SessionOptions extends CommandEnvironment, TemporaryOptions {
   readonly command: readonly string[];
   readonly stdio: StdioOptions;
-  /** The absolute paths of the fixture files in which an earlier `barksim record` saved the rows that tests wrote. */
-  readonly rowsFiles: readonly string[];
-  readonly onMail: (mail: Mail) => void;
 }
 
 export interface Session extends Traffic {
@@ -55,12 +45,8 @@ export async function recordSession(options: SessionOptions, interruption: Abort
   };
   let copy: ProjectCopy | undefined;
   try {
-    const servers: TemporaryServer[] = [];
-    for (const { setup, ports } of options.servers) {
-      const server = await startTemporaryServer(setup, { rowsFiles: options.rowsFiles, onMail });
-      await network.add(server, ports);
-      servers.push(server);
-    }
+    for (const { setup, ports } of options.servers)
+      await network.add(await startTemporaryServer(setup, { rowsFiles: options.rowsFiles, onMail }), ports);
     const outputs = options.build?.prepare();
     copy = ProjectCopy.forCommand('any', [options.directory, process.cwd()]);
     if (outputs !== undefined) restoreOutputs(copy, outputs, options.directory);
@@ -69,19 +55,27 @@ export async function recordSession(options: SessionOptions, interruption: Abort
     const eventsFile = path.join(network.directory, 'events');
     fs.writeFileSync(eventsFile, '');
     const end = await runCommand(describeCommand(options, network, copy, eventsFile), options.stdio, interruption);
-    network.checkServers();
+    const { servers } = network;
+    // Throw if a server failed. Its clients would only have seen their connections close.
+    for (const server of servers) server.live?.check();
     const traffic = readTraffic(eventsFile, Number(options.settings['PORT']) || undefined);
     const actions = findActions(copy.pathOf(options.directory));
     const exchanges = withoutIncidental(traffic.exchanges).map((each) => withActionName(each, actions));
     const changing = await listChanging(exchanges, servers, copy);
-    const database = servers.find((server) => server.fixtures !== undefined);
-    const fixtures =
-      exchanges.length === 0 ? undefined : await database?.fixtures?.((write) => isDirectWrite(exchanges, write));
+    const fixtures = await exportFixtures(exchanges, servers);
     return { ...traffic, exchanges, actions, end, mails, fixtures, changing, refusedPorts: network.refusedPorts };
   } finally {
     copy?.remove();
     network.close();
   }
+}
+
+/** Exports the rows that tests inserted into the first database. */
+async function exportFixtures(exchanges: Exchange[], servers: TemporaryServer[]): Promise<Fixtures | undefined> {
+  const database = servers.find((server) => server.fixtures !== undefined);
+  if (database === undefined || exchanges.length === 0) return undefined;
+  const fresh = new LiveServer(database.prepared!, 'wall');
+  return database.fixtures!((write) => isDirectWrite(exchanges, write), fresh).finally(() => fresh.close());
 }
 
 /**

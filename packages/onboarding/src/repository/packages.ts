@@ -8,11 +8,11 @@ import { findUpwards, UsageError } from '@barksim/project';
 
 type StringMap = Readonly<Record<string, string>>;
 
-interface Manifest {
+export interface Manifest {
   readonly name?: string;
+  readonly version?: string;
   readonly type?: string;
   readonly main?: string;
-  readonly bin?: string | StringMap;
   readonly exports?: unknown;
   readonly dependencies?: StringMap;
   readonly devDependencies?: StringMap;

@@ -35,16 +35,12 @@ export function listVariablesInCode(directory: string): string[] {
   return [...new Set(readSources(directory).flatMap((text) => text.match(/(?<=\benv(?:\.|\[['"]))[A-Z]\w+/g) ?? []))];
 }
 
-function ranked(files: readonly string[]): string[] {
-  const rank = (file: string): number => Number(FOR_ANOTHER_USE.test(path.basename(file)));
-  return files.toSorted((left, right) => rank(left) - rank(right));
-}
-
 function findTemplate(directory: string): string | undefined {
-  const files = ranked(listEnvFiles(directory));
+  const isUsual = (file: string): boolean => !FOR_ANOTHER_USE.test(path.basename(file));
+  const files = listEnvFiles(directory).toSorted((left, right) => Number(isUsual(right)) - Number(isUsual(left)));
   const templates = files.filter(isTemplate);
   // A project may have one template for each database that it supports.
-  const usual = templates.filter((file) => !FOR_ANOTHER_USE.test(path.basename(file)));
+  const usual = templates.filter(isUsual);
   const main = usual.find((file) => /^\.?env[._-][a-z]+$/.test(path.basename(file)));
   const forPostgres = usual.find((file) => /postgres/.test(Object.values(readEnvFile(file)).join()));
   return main ?? forPostgres ?? templates[0] ?? files.find(isShared);

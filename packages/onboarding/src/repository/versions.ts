@@ -1,11 +1,6 @@
 /** Looks up and compares the versions of installed packages. */
 import path from 'node:path';
-import { directoriesAbove, readYaml, type Package } from './packages.ts';
-
-interface Manifest {
-  readonly version?: string;
-  readonly devDependencies?: Readonly<Record<string, string>>;
-}
+import { directoriesAbove, readYaml, type Manifest, type Package } from './packages.ts';
 
 /** Returns a dependency's manifest, or undefined if it isn't installed anywhere the package can import it from. */
 export function installedManifest({ directory }: Package, name: string): Manifest | undefined {

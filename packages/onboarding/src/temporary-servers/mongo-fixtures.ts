@@ -53,24 +53,14 @@ export function writesOf({ name, collection, body }: MongoCommand, reply: BsonDo
 export function exportFixtures(writes: readonly BsonDocument[], migrated: MongoMonitor, database: string): Fixtures {
   const before = readDocuments(migrated, database);
   const omitted = repeat(writes, migrated, database);
-  const added = new Map<string, BsonDocument[]>();
-  let rowCount = 0;
+  const added: Record<string, BsonDocument[]> = Object.create(null);
   for (const [key, { table, document }] of readDocuments(migrated, database)) {
     const earlier = before.get(key)?.document;
-    if (earlier === undefined) {
-      if (!added.has(table)) added.set(table, []);
-      added.get(table)!.push(document);
-      rowCount += 1;
-    } else if (JSON.stringify(earlier) !== JSON.stringify(document)) {
-      omitted.push({ table, omission: 'update' });
-    }
+    if (earlier === undefined) (added[table] ??= []).push(document);
+    else if (JSON.stringify(earlier) !== JSON.stringify(document)) omitted.push({ table, omission: 'update' });
   }
-  return {
-    option: 'documents',
-    text: `${JSON.stringify(Object.fromEntries(added), undefined, 2)}\n`,
-    rowCount,
-    omitted,
-  };
+  const text = `${JSON.stringify(added, undefined, 2)}\n`;
+  return { option: 'documents', text, rowCount: Object.values(added).flat().length, omitted };
 }
 
 /** Replays the writes and returns the ones that failed. Identical inserts from different tests run only once. */

@@ -1,4 +1,4 @@
-/** Starts the temporary server that stands in for one of a scenario's nodes. */
+/** Starts a temporary server for one of a scenario's nodes. */
 import {
   addNodeLaunch,
   LiveServer,
@@ -11,7 +11,7 @@ import {
 import { loggingInAsDefault } from '@barksim/wire';
 import { TemporaryMongo } from './temporary-mongo.ts';
 import { TemporaryMysql } from './temporary-mysql.ts';
-import { TemporaryPostgres } from './temporary-postgres.ts';
+import { LOG_SETTINGS, TemporaryPostgres } from './temporary-postgres.ts';
 import type { TemporaryServer } from './temporary-server.ts';
 
 /** Describes how to start one of a scenario's servers outside the simulation. */
@@ -26,6 +26,13 @@ export interface TemporaryOptions {
   readonly onMail: (mail: Mail) => void;
 }
 
+/** The class that serves each kind of database, and the extra arguments that its server needs. */
+const DATABASES = {
+  postgres: { Database: TemporaryPostgres, args: LOG_SETTINGS },
+  // With binary logging on, MySQL rejects a transaction that also writes to a MyISAM table.
+  mysql: { Database: TemporaryMysql, args: ['--skip-log-bin'] },
+  mongo: { Database: TemporaryMongo, args: [] },
+};
 /** A temporary Redis server has no replicas, so it must accept writes without any. */
 const WITHOUT_REPLICAS = ['--min-replicas-to-write', '0'];
 /** Makes Redis send a message whenever a key changes. */
@@ -35,17 +42,16 @@ export async function startTemporaryServer(
   setup: TemporarySetup,
   { rowsFiles, onMail }: TemporaryOptions,
 ): Promise<TemporaryServer> {
-  switch (setup.kind) {
-    case 'postgres':
-      return TemporaryPostgres.start(setup, rowsFiles);
-    case 'mysql':
-      return TemporaryMysql.start(setup, rowsFiles);
-    case 'mongo':
-      return TemporaryMongo.start(setup, rowsFiles);
-    case 'redis':
-      return startRedis(setup);
-    case 'smtp':
-      return { serve: await setup.start(onMail) };
+  if (setup.kind === 'smtp') return { serve: await setup.start(onMail) };
+  if (setup.kind === 'redis') return startRedis(setup);
+  const { Database, args } = DATABASES[setup.kind];
+  const prepared = setup.prepare(rowsFiles);
+  const live = new LiveServer(addNodeLaunch(prepared, { args }), 'wall');
+  try {
+    return Object.assign(new Database(live, setup), { prepared });
+  } catch (error) {
+    live.close();
+    throw error;
   }
 }
 

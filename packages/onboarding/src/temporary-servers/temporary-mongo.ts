@@ -1,22 +1,15 @@
 /** The temporary MongoDB server for `barksim record`. It starts from the scenario's image and logs client writes. */
 import type net from 'node:net';
 import { asDocuments, MongoConversation, type BsonDocument, type MongoCommand } from '@barksim/wire/mongo';
-import {
-  MongoMonitor,
-  wallMillis,
-  type LiveDatabaseSetup,
-  type LiveServer,
-  type PreparedServer,
-} from '@barksim/servers/internal';
+import { MongoMonitor, wallMillis, type LiveDatabaseSetup, type LiveServer } from '@barksim/servers/internal';
 import type { Fixtures, IsDirect, WriteOrigin } from './fixtures.ts';
 import { exportFixtures, hasChangedData, writesOf } from './mongo-fixtures.ts';
-import { runLive, startLive, type TemporaryServer } from './temporary-server.ts';
+import type { TemporaryServer } from './temporary-server.ts';
 
 /** Databases that are never created on demand. The empty name covers commands that don't specify a database. */
 const SYSTEM_DATABASES = ['', 'admin', 'config', 'local'];
 
 export class TemporaryMongo implements TemporaryServer {
-  readonly #prepared: PreparedServer;
   readonly live: LiveServer;
   readonly #setup: LiveDatabaseSetup;
   readonly #monitor: MongoMonitor;
@@ -26,19 +19,12 @@ export class TemporaryMongo implements TemporaryServer {
   /** The committed transactions. `undefined` stands for writes outside a transaction, which commit immediately. */
   readonly #committed = new Set<string | undefined>([undefined]);
 
-  private constructor(prepared: PreparedServer, server: LiveServer, setup: LiveDatabaseSetup) {
-    this.#prepared = prepared;
+  constructor(server: LiveServer, setup: LiveDatabaseSetup) {
     this.live = server;
     this.#setup = setup;
     this.#monitor = openMonitor(server);
     const existing = asDocuments(this.#monitor.ask('admin', { listDatabases: 1, nameOnly: true })!['databases']);
     this.#databases = new Set([...SYSTEM_DATABASES, setup.database, ...existing.map(({ name }) => name as string)]);
-  }
-
-  /** Starts the server with the scenario's data, except for `rowsFiles`, the fixtures from an earlier recording. */
-  static start(setup: LiveDatabaseSetup, rowsFiles: readonly string[]): TemporaryMongo {
-    const prepared = setup.prepare(rowsFiles);
-    return startLive(prepared, (server) => new TemporaryMongo(prepared, server, setup));
   }
 
   serve(client: net.Socket, pid: number): void {
@@ -56,12 +42,11 @@ export class TemporaryMongo implements TemporaryServer {
     this.live.serve(client, conversation);
   }
 
-  async fixtures(isDirect: IsDirect): Promise<Fixtures> {
-    this.live.check();
+  async fixtures(isDirect: IsDirect, fresh: LiveServer): Promise<Fixtures> {
     // Create unique indexes first. Otherwise, duplicate keys from different tests would break the service at startup.
     const indexes = this.#writes.filter(({ write }) => 'createIndexes' in write);
     const writes = [...indexes, ...this.#writes.filter(isDirect)].map(({ write }) => write);
-    return runLive(this.#prepared, (server) => exportFixtures(writes, openMonitor(server), this.#setup.database));
+    return exportFixtures(writes, openMonitor(fresh), this.#setup.database);
   }
 
   async listChangeMillis(): Promise<number[]> {

@@ -1,18 +1,10 @@
 /** The temporary MySQL server for `barksim record`. It starts with the scenario's migrated data and logs writes. */
 import type net from 'node:net';
 import { MysqlConversation, PasswordRemover } from '@barksim/wire/mysql';
-import {
-  addNodeLaunch,
-  createMysqlUser,
-  MysqlAdministrator,
-  quoteMysqlName as quoteName,
-  type LiveDatabaseSetup,
-  type LiveServer,
-  type PreparedServer,
-} from '@barksim/servers/internal';
+import { createMysqlUser, MysqlAdministrator, quoteMysqlName as quoteName, type LiveDatabaseSetup, type LiveServer } from '@barksim/servers/internal';
 import type { Fixtures, IsDirect } from './fixtures.ts';
 import { CREATE_LOG, exportFixtures, listTables, readWrites, watchTables } from './mysql-fixtures.ts';
-import { runLive, startLive, type TemporaryServer } from './temporary-server.ts';
+import type { TemporaryServer } from './temporary-server.ts';
 
 /**
  * The triggers that log writes must be updated between a schema change and the next write. These two patterns match
@@ -22,7 +14,6 @@ const MAY_CHANGE_SCHEMA = /\b(?:create|alter|rename)\s/i;
 const MAY_START_WRITING = /\b(?:insert|replace|(?<!on\s)update|load|call|execute|begin|start|lock|autocommit)\b/i;
 
 export class TemporaryMysql implements TemporaryServer {
-  readonly #prepared: PreparedServer;
   readonly live: LiveServer;
   readonly #database: string;
   readonly #administrator: MysqlAdministrator;
@@ -32,21 +23,12 @@ export class TemporaryMysql implements TemporaryServer {
   readonly #providedDatabases = new Set<string>();
   #hasNewSchema = false;
 
-  private constructor(prepared: PreparedServer, server: LiveServer, database: string) {
-    this.#prepared = prepared;
+  constructor(server: LiveServer, { database }: LiveDatabaseSetup) {
     this.live = server;
     this.#database = database;
     this.#administrator = new MysqlAdministrator(server);
     this.#administrator.run(`set foreign_key_checks = 0; ${CREATE_LOG}`);
     watchTables(this.#administrator);
-  }
-
-  /** Starts the server with the scenario's data, except for `rowsFiles`, the fixtures from an earlier recording. */
-  static start(setup: LiveDatabaseSetup, rowsFiles: readonly string[]): TemporaryMysql {
-    const prepared = setup.prepare(rowsFiles);
-    // With binary logging on, MySQL rejects a transaction that also writes to a MyISAM table.
-    const withoutLog = addNodeLaunch(prepared, { args: ['--skip-log-bin'] });
-    return startLive(withoutLog, (server) => new TemporaryMysql(prepared, server, setup.database));
   }
 
   serve(client: net.Socket, pid: number): void {
@@ -69,10 +51,9 @@ export class TemporaryMysql implements TemporaryServer {
     });
   }
 
-  async fixtures(isDirect: IsDirect): Promise<Fixtures> {
-    this.live.check();
+  async fixtures(isDirect: IsDirect, fresh: LiveServer): Promise<Fixtures> {
     const writes = readWrites(this.#administrator, this.#pids).filter(isDirect);
-    return runLive(this.#prepared, (server) => exportFixtures(writes, new MysqlAdministrator(server), this.#database));
+    return exportFixtures(writes, new MysqlAdministrator(fresh), this.#database);
   }
 
   async listChangeMillis(): Promise<number[]> {

@@ -40,12 +40,12 @@ export class TemporaryNetwork {
   /** A short alias for `directory`, because Unix socket paths are limited to 107 bytes. */
   readonly #shortPath = `/proc/${process.pid}/fd/${this.#descriptor}`;
   readonly #listeners = new Map<number, net.Server>();
-  readonly #servers: TemporaryServer[] = [];
+  readonly servers: TemporaryServer[] = [];
   readonly #clients = new Set<net.Socket>();
 
   /** Routes connections to these ports, on any host, to the server. The first server to claim a port keeps it. */
   async add(server: TemporaryServer, ports: readonly number[]): Promise<void> {
-    this.#servers.push(server);
+    this.servers.push(server);
     for (const port of ports) {
       if (this.#listeners.has(port)) continue;
       const listener = net.createServer((client) => void this.#accept(client, server));
@@ -79,15 +79,10 @@ export class TemporaryNetwork {
     return [...portsOf('refused')].filter((port) => !own.has(port) && port !== DNS_PORT);
   }
 
-  /** Throws if a server failed. Its clients would only have seen their connections close. */
-  checkServers(): void {
-    for (const server of this.#servers) server.live?.check();
-  }
-
   close(): void {
     for (const listener of this.#listeners.values()) listener.close();
     for (const client of this.#clients) client.destroy();
-    for (const server of this.#servers) server.live?.close();
+    for (const server of this.servers) server.live?.close();
     fs.closeSync(this.#descriptor);
     ignoringErrors(() => removeTree(this.directory));
   }

@@ -1,20 +1,12 @@
 /** The temporary PostgreSQL server for `barksim record`. It starts from the scenario's data and logs client writes. */
 import type net from 'node:net';
 import path from 'node:path';
-import {
-  addNodeLaunch,
-  offerLiveTls,
-  quotePostgresName as quoteName,
-  ServerError,
-  type LiveDatabaseSetup,
-  type LiveServer,
-  type PreparedServer,
-} from '@barksim/servers/internal';
+import { offerLiveTls, quotePostgresName as quoteName, ServerError, type LiveDatabaseSetup, type LiveServer } from '@barksim/servers/internal';
 import type { SqlBatch } from '@barksim/wire';
 import { encodeLogin, encodeMessage, PostgresConversation } from '@barksim/wire/postgres';
 import type { Fixtures, IsDirect } from './fixtures.ts';
 import { exportFixtures, LOG_WRITES, readWrites, selectChangeMillis } from './postgres-fixtures.ts';
-import { runLive, startLive, type TemporaryServer } from './temporary-server.ts';
+import type { TemporaryServer } from './temporary-server.ts';
 
 /** A copy of the scenario's database with write logging installed. */
 const TEMPLATE = 'barksim_template';
@@ -23,10 +15,9 @@ const TEMPLATE = 'barksim_template';
  * or copying it.
  */
 const ADMINISTRATION = 'barksim_administration';
-const LOG_SETTINGS = ['--log_line_prefix=', '--log_error_verbosity=terse', '--log_min_messages=log'];
+export const LOG_SETTINGS = ['--log_line_prefix=', '--log_error_verbosity=terse', '--log_min_messages=log'];
 
 export class TemporaryPostgres implements TemporaryServer {
-  readonly #prepared: PreparedServer;
   readonly live: LiveServer;
   readonly #database: string;
   /** Maps session ids to client process ids. */
@@ -34,21 +25,13 @@ export class TemporaryPostgres implements TemporaryServer {
   /** The `create` statements that already ran, so that a user or database isn't recreated after a test drops it. */
   readonly #created = new Set<string>();
 
-  private constructor(prepared: PreparedServer, server: LiveServer, database: string) {
-    this.#prepared = prepared;
+  constructor(server: LiveServer, { database }: LiveDatabaseSetup) {
     this.live = server;
     this.#database = database;
     run(server, database, LOG_WRITES);
     run(server, database, `create database ${TEMPLATE} template ${quoteName(database)}`);
     run(server, database, `create database ${ADMINISTRATION}`);
     run(server, 'template1', LOG_WRITES);
-  }
-
-  /** Starts the server with the scenario's data, except for `rowsFiles`, the fixtures from an earlier recording. */
-  static start(setup: LiveDatabaseSetup, rowsFiles: readonly string[]): TemporaryPostgres {
-    const prepared = setup.prepare(rowsFiles);
-    const withLog = addNodeLaunch(prepared, { args: LOG_SETTINGS });
-    return startLive(withLog, (server) => new TemporaryPostgres(prepared, server, setup.database));
   }
 
   serve(client: net.Socket, pid: number): void {
@@ -59,12 +42,9 @@ export class TemporaryPostgres implements TemporaryServer {
     void offerLiveTls(client, (plain) => this.live.serve(plain, conversation));
   }
 
-  async fixtures(isDirect: IsDirect): Promise<Fixtures> {
-    this.live.check();
+  async fixtures(isDirect: IsDirect, fresh: LiveServer): Promise<Fixtures> {
     const writes = await readWrites(path.join(this.live.directory, 'log'), this.#pids);
-    return runLive(this.#prepared, (server) =>
-      exportFixtures(writes.filter(isDirect), (sql) => run(server, this.#database, sql)!),
-    );
+    return exportFixtures(writes.filter(isDirect), (sql) => run(fresh, this.#database, sql)!);
   }
 
   async listChangeMillis(): Promise<number[]> {

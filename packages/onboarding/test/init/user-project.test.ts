@@ -8,7 +8,7 @@ import { placeTest } from '../../src/init/place-test.ts';
 import { signed, stateOf } from '../../src/init/project-files.ts';
 import { MONGO, POSTGRES } from '../../src/init/server-kinds.ts';
 import { examineProject, type UserProject } from '../../src/init/user-project.ts';
-import { workflowOf } from '../../src/init/workflow.ts';
+import { workflowFile } from '../../src/init/workflow.ts';
 import { projectAt } from '../support/commands.ts';
 import { FakeTerminal } from '../support/fake-terminal.ts';
 import { at } from '../support/project-folder.ts';
@@ -42,24 +42,14 @@ it.each([
   ],
 ])('the workflow for %s, written under %s, runs `%s`', async (lockFile, userAgent, line) => {
   const project = await examine({}, { [lockFile]: '' }, userAgent);
-  const workflow = await workflowOf(project, {
-    repository: project.directory,
-    names: [],
-    systemPackages: [],
-    maxSeeds: 200,
-  });
+  const [workflow = ''] = Object.values(await workflowFile(project, [], [], 200));
   expect(workflow.match(/(?<=- run: ).*/g)).toEqual([line]);
 });
 
 it("the workflow installs the servers, and gives a pull request the test's seeds", async () => {
   const project = await examine({});
   const systemPackages = [MONGO.package!, POSTGRES.package!];
-  const workflow = await workflowOf(project, {
-    repository: project.directory,
-    names: [],
-    systemPackages,
-    maxSeeds: 20,
-  });
+  const [workflow = ''] = Object.values(await workflowFile(project, [], systemPackages, 20));
   expect(workflow.match(/(?<=- run: ).*/g)).toEqual([
     'sudo apt-get update && sudo apt-get install --yes postgresql',
     'conda create --yes --override-channels -c conda-forge -p ~/.barksim/mongodb mongodb',
