@@ -7,7 +7,6 @@ import { UsageError } from './usage-error.ts';
 import { importUserModule } from './import-user-module.ts';
 import type { ProjectLayout } from './layout.ts';
 
-/** A file and the scenarios it exports. */
 export interface ScenarioFile {
   /** The absolute path of the scenario file. */
   readonly file: string;

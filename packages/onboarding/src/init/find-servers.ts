@@ -143,7 +143,6 @@ export function isLocal(host: string): boolean {
   return /^(?:localhost|127\.[\d.]+|\[?::1?]?|0\.0\.0\.0)$/.test(host);
 }
 
-/** Returns a server's node name in the scenario. */
 export function nodeNameOf(servers: readonly Server[], server: Server): string {
   const { kind, host, port } = server;
   if (!isLocal(host)) return host;

@@ -6,7 +6,6 @@ export interface FirstTest {
   /** The test file's path, relative to the project. */
   readonly file: string;
   readonly text: string;
-  /** The command that runs the test. */
   readonly command: string;
   /** The command that lists the test files the runner would pick up. */
   readonly listCommand?: string;

@@ -12,7 +12,6 @@ export interface Recording {
   /** When the first request was recorded. Recorded tokens and rows are valid as of this date. */
   readonly startDate: string | undefined;
   readonly hasMails: boolean;
-  /** The path of each request. */
   readonly paths: readonly string[];
   /** The files that hold recorded database rows. Files that don't exist are omitted. */
   readonly rows: Partial<typeof RECORDED_ROWS>;

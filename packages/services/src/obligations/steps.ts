@@ -79,7 +79,7 @@ function describeUntested(step: string, activity: StepActivity, { inconclusive }
 }
 
 function describeStalled(step: string, activity: StepActivity): string | undefined {
-  // A route that has never worked has its own obligation.
+  // `listFailingRoutes` already reports routes that have never worked.
   const route = Object.keys(activity.stalled ?? {}).find((each) => activity.failing?.[each] === undefined);
   if (route === undefined) return undefined;
   const counts = describeOutcomes(activity.responses![route]!);

@@ -14,7 +14,7 @@ type Ports = Workload['ports'];
 const START_MICROS: Micros = 10 * SECOND;
 const LONG_START_MICROS: Micros = 2 * MINUTE;
 const POLL_MICROS: Micros = 10 * MILLISECOND;
-/** Startup is assumed to be over at time 2t plus this margin, where t is the last time that a port was opened. */
+/** Once a port opens, we wait for more ports for as long as startup has taken so far, plus this margin. */
 const SETTLE_MICROS: Micros = 100 * MILLISECOND;
 
 /** Advances a run while watching for open ports. */

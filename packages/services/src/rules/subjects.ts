@@ -14,7 +14,6 @@ const WITHOUT_SUBJECT: readonly Rule[] = [
 /** Matches routes with a host, such as `GET shop/users/bob`, but not recorded steps' names, like `GET /users/*`. */
 const ROUTE_WITH_HOST = /^[A-Z]+ [^/]+\//;
 
-/** The names that a scenario declares. */
 interface Declared {
   readonly steps: readonly string[];
   findGroups(wanted: string): readonly string[];
@@ -27,7 +26,7 @@ interface Declared {
 export function readSubject(rule: Rule, subject: string, { steps, findGroups }: Declared): NamedSubject | undefined {
   const asGroup = (name: string): NamedSubject => ({ sort: 'group', name, known: findGroups(name) });
   if (/^(?:process|database)\//.test(rule)) return asGroup(subject);
-  // The host may be outside of the scenario.
+  // In `client to host`, only check the client, because the host may be outside of the scenario.
   if (rule === 'requests/succeed') return asGroup(subject.split(' to ')[0]!);
   if (rule === 'steps/succeed' && ROUTE_WITH_HOST.test(subject)) return undefined;
   if (rule === 'steps/succeed' || rule === 'writes/succeed') return { sort: 'step', name: subject, known: steps };

@@ -83,7 +83,7 @@ export class Survey {
         if (!isAccepted && tables.length + leftOut.length === 0) return [];
         const route = this.#exchangeOf(step)?.route ?? sent;
         const untilMicros = Math.min(run.surveyed[at + 1]?.atMicros ?? Infinity, atMicros + SETTLE_MICROS);
-        // The survey can't see this request's effect. Only its trials can.
+        // Without a database, a write only shows in later read requests, so assume that this request changes data.
         const mayWriteUnseen = this.usesReads && isAccepted && isWriteRoute(route);
         return {
           example: { step, method, index, route, ...(!isAccepted && { writingStatus: status }) },

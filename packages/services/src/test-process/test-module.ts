@@ -52,7 +52,7 @@ export class TestModule {
       onCall();
       return recall(...args) ?? {};
     };
-    // A step that calls an inert function would test nothing.
+    // A step that calls one of the no-op exports would silently test nothing.
     const onCall = (): void => {
       if (this.#isLoaded)
         refuse('this barksim export has no effect in `setup`, `workload` or `finalCheck`: use barksim/inside instead');

@@ -29,7 +29,7 @@ export function createTester(definition: TestDefinition, describeProcess: Descri
     nodeKind: SERVICE,
     messageTypes: MESSAGE_TYPES,
     checks: checksOf(definition.functions),
-    // The process exposes only the progress of the test.
+    // Leave this node's state out of reports, because it only holds the test's progress.
     narrator: { ...processNarrator, node: () => '' },
     createProgram(group, cluster, rules) {
       const options = createOptions(group, cluster, rules);
@@ -50,7 +50,7 @@ function optionsOfLife(
   recall: RecallSteps,
   plan: TesterOptions,
 ): ServiceOptions {
-  // The program cannot catch this error.
+  // Throwing inside `use` ends the run, so the user's code can't catch this error.
   const refuse = (problem: string): never =>
     currentGuest().use(() => {
       throw new ScenarioError(problem, locateCaller(currentStack()) ?? definition.locate());

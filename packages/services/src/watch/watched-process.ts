@@ -78,7 +78,6 @@ export class WatchedProcess {
   readonly rules: LiveRules;
   /** Shared by all of a process's threads, because a logger may print from a worker. */
   readonly lastOutput: LastOutput;
-  /** Whether a rule has ended the process. */
   isStoppedByRule = false;
   /** Set if the next exit is part of a server's normal startup, and shouldn't be reported as a crash. */
   isExitExpected = false;

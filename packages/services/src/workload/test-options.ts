@@ -193,7 +193,6 @@ function checkAccepted({ rules: { accept = {} } = {} }: Options): void {
     );
 }
 
-/** Returns a group's `ready` option, if it has one. */
 export function readyOf({ programs }: Cluster, group: string): Ready | undefined {
   return (programs[group] as { readonly ready?: Ready }).ready;
 }

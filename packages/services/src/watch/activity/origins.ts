@@ -28,7 +28,6 @@ export function findActivity(guest: Guest | null): GuestActivity | undefined {
   return guest === null ? undefined : activities.get(guest);
 }
 
-/** A request that a process is handling. */
 export interface HandledRequest {
   readonly id: string;
   readonly record: IncomingRequest;
@@ -43,7 +42,6 @@ export interface Origin {
   pendingPromises: number;
 }
 
-/** A workload step that is in progress. */
 export interface OpenStep {
   /** The step's name and id, such as `pay (id7)`. */
   readonly title: string;

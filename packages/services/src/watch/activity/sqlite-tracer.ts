@@ -38,7 +38,6 @@ export class SqliteTracer implements DatabaseListener {
     this.#target = name === '' || name === ':memory:' ? 'SQLite' : path.basename(name);
   }
 
-  /** Starts tracing one execution of a statement. */
   onExecute(statement: SqliteStatement, values: readonly SqliteValue[]): ExecutionListener {
     const text = withNumberedParameters(statement.sql, statement.parameters);
     const sent = new SqlStatement(text, Array.from(values, toText));
