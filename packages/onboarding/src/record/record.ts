@@ -2,7 +2,15 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { findWriteProblem } from '@barksim/fuzzer';
-import { findLayout, findScenarioFiles, loadScenarioFiles, unknownName, UsageError, withinProject, type Project } from '@barksim/project';
+import {
+  findLayout,
+  findScenarioFiles,
+  loadScenarioFiles,
+  unknownName,
+  UsageError,
+  withinProject,
+  type Project,
+} from '@barksim/project';
 import { withStableIds } from '@barksim/servers/internal';
 import { allowingMissingRows } from '@barksim/services/internal';
 import { counted, type Scenario } from '@barksim/sim-core';

@@ -4,7 +4,15 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { stampFiles } from '@barksim/servers/file-changes';
-import { findActions, isSqliteFile, LiveServer, ProjectCopy, restoreOutputs, type Mail, type ServerActions } from '@barksim/servers/internal';
+import {
+  findActions,
+  isSqliteFile,
+  LiveServer,
+  ProjectCopy,
+  restoreOutputs,
+  type Mail,
+  type ServerActions,
+} from '@barksim/servers/internal';
 import type { Fixtures } from '../temporary-servers/fixtures.ts';
 import { startTemporaryServer, type TemporaryOptions } from '../temporary-servers/start-server.ts';
 import { TemporaryNetwork, type ConfinedCommand } from '../temporary-servers/temporary-network.ts';

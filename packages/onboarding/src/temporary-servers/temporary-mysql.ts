@@ -1,7 +1,13 @@
 /** The temporary MySQL server for `barksim record`. It starts with the scenario's migrated data and logs writes. */
 import type net from 'node:net';
 import { MysqlConversation, PasswordRemover } from '@barksim/wire/mysql';
-import { createMysqlUser, MysqlAdministrator, quoteMysqlName as quoteName, type LiveDatabaseSetup, type LiveServer } from '@barksim/servers/internal';
+import {
+  createMysqlUser,
+  MysqlAdministrator,
+  quoteMysqlName as quoteName,
+  type LiveDatabaseSetup,
+  type LiveServer,
+} from '@barksim/servers/internal';
 import type { Fixtures, IsDirect } from './fixtures.ts';
 import { CREATE_LOG, exportFixtures, listTables, readWrites, watchTables } from './mysql-fixtures.ts';
 import type { TemporaryServer } from './temporary-server.ts';

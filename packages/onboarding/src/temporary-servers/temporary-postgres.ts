@@ -1,7 +1,13 @@
 /** The temporary PostgreSQL server for `barksim record`. It starts from the scenario's data and logs client writes. */
 import type net from 'node:net';
 import path from 'node:path';
-import { offerLiveTls, quotePostgresName as quoteName, ServerError, type LiveDatabaseSetup, type LiveServer } from '@barksim/servers/internal';
+import {
+  offerLiveTls,
+  quotePostgresName as quoteName,
+  ServerError,
+  type LiveDatabaseSetup,
+  type LiveServer,
+} from '@barksim/servers/internal';
 import type { SqlBatch } from '@barksim/wire';
 import { encodeLogin, encodeMessage, PostgresConversation } from '@barksim/wire/postgres';
 import type { Fixtures, IsDirect } from './fixtures.ts';

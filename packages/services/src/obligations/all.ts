@@ -18,26 +18,26 @@ import { listTrials } from './trials.ts';
 
 /** `clusterGroups` maps each group that should form a cluster to its possible peer groups. */
 export function obligationsOf(clusterGroups: ReadonlyMap<string, string[]>, hasTrials: boolean): Obligations {
-return {
-  ofFirstRun: [
-    findExitCodes,
-    findMissingPorts,
-    findUnfinished,
-    findUnstarted,
-    // Recorded routes come first, because they explain failed requests in more detail.
-    (report) => [...listRecordedRoutes(report), ...findFailedRequests(report)],
-    findStoppedServers,
-    listSteps,
-    listWrites,
-    findBrokenRoutes,
-    findUnusedServer,
-  ],
-  ofRunWithFaults: findFailedRequests,
-  ofCampaign: (tested) => [
-    ...findIdleGroups(tested),
-    ...finalCheckReads(tested),
-    ...[...clusterGroups].flatMap(([group, peers]) => findAlone(tested, group, peers)),
-    ...(hasTrials ? listTrials(tested) : []),
-  ],
-};
+  return {
+    ofFirstRun: [
+      findExitCodes,
+      findMissingPorts,
+      findUnfinished,
+      findUnstarted,
+      // Recorded routes come first, because they explain failed requests in more detail.
+      (report) => [...listRecordedRoutes(report), ...findFailedRequests(report)],
+      findStoppedServers,
+      listSteps,
+      listWrites,
+      findBrokenRoutes,
+      findUnusedServer,
+    ],
+    ofRunWithFaults: findFailedRequests,
+    ofCampaign: (tested) => [
+      ...findIdleGroups(tested),
+      ...finalCheckReads(tested),
+      ...[...clusterGroups].flatMap(([group, peers]) => findAlone(tested, group, peers)),
+      ...(hasTrials ? listTrials(tested) : []),
+    ],
+  };
 }

@@ -16,7 +16,15 @@ import {
   type RuntimeProbe,
   type Scenario,
 } from '@barksim/sim-core';
-import { ScriptProblem, SETTLE_MICROS, snapshotsOf, type Example, type Script, type ScriptProbe, type ScriptResult } from './script.ts';
+import {
+  ScriptProblem,
+  SETTLE_MICROS,
+  snapshotsOf,
+  type Example,
+  type Script,
+  type ScriptProbe,
+  type ScriptResult,
+} from './script.ts';
 import { learnVarying, type Noise, type Variation } from './snapshots/compare.ts';
 import { findOnlySeeded } from './snapshots/seed-data.ts';
 import { learnTimes, OTHER_DATE_MILLIS } from './snapshots/times.ts';

@@ -8,7 +8,21 @@ import type { PlannedStep } from '../workload/planned-steps.ts';
 import type { TesterOptions } from '../workload/test-contract.ts';
 import { isRefusal, judge, RULE_OF_MODE } from './judge.ts';
 import { RequestGate, type WrittenRequest } from './request-gate.ts';
-import { BODIES, mapExpectation, ScriptProblem, SETTLE_MICROS, sidesOf, snapshotsOf, type Example, type Reply, type Script, type ScriptProbe, type ScriptResult, type Sending, type SurveyedRequest } from './script.ts';
+import {
+  BODIES,
+  mapExpectation,
+  ScriptProblem,
+  SETTLE_MICROS,
+  sidesOf,
+  snapshotsOf,
+  type Example,
+  type Reply,
+  type Script,
+  type ScriptProbe,
+  type ScriptResult,
+  type Sending,
+  type SurveyedRequest,
+} from './script.ts';
 import { noteFailedRace, prepareSnapshots, readSnapshot, readWithExpiring } from './snapshots/read-snapshot.ts';
 import { findSecretCells, findSecretTables, restoreCells, restoreName } from './snapshots/secret-cells.ts';
 import { cellOfText, type Row, type Snapshot } from './snapshots/snapshot.ts';
@@ -222,7 +236,10 @@ export class ScriptPlayer {
     const replies: Record<string, Row[]> = {};
     for (const read of reads) {
       let reply = { status: 0, body: '' };
-      const sent = this.#gate.send(read).then((got) => (reply = got), () => {});
+      const sent = this.#gate.send(read).then(
+        (got) => (reply = got),
+        () => {},
+      );
       await waitAtMost(this.#guest, sent, SETTLE_MICROS);
       const row = {
         target: read.request.target,
@@ -240,8 +257,7 @@ export class ScriptPlayer {
       const state = this.#read();
       const [unreadable] = Object.entries(state.unreadable);
       if (unreadable === undefined) return state;
-      if (retries === READ_RETRIES)
-        throw new ScriptProblem(`cannot read the data on ${unreadable.join(': ')}`);
+      if (retries === READ_RETRIES) throw new ScriptProblem(`cannot read the data on ${unreadable.join(': ')}`);
       await sleep(this.#guest, SECOND);
     }
   }

@@ -28,7 +28,14 @@ import {
   type ScriptRun,
   type Stage,
 } from './run-script.ts';
-import { CONFIRM_MICROS, mapExpectation, SETTLE_MICROS, type Expectation, type Script, type Sending } from './script.ts';
+import {
+  CONFIRM_MICROS,
+  mapExpectation,
+  SETTLE_MICROS,
+  type Expectation,
+  type Script,
+  type Sending,
+} from './script.ts';
 import type { Variation } from './snapshots/compare.ts';
 import { describeLeftOut, effectOf } from './snapshots/effect.ts';
 import { maskCells } from './snapshots/secret-cells.ts';

@@ -1,7 +1,14 @@
 /** The options that services add to `defineScenario`: `setup`, `workload`, `finalCheck`, `test` and `serialRuns`. */
 import { types } from 'node:util';
 import type { Duration } from '@barksim/authoring';
-import { checkAddedOptions, DURATION, limitToMicros, type CheckList, type Cluster, type ExtendedScenario } from '@barksim/authoring/internal';
+import {
+  checkAddedOptions,
+  DURATION,
+  limitToMicros,
+  type CheckList,
+  type Cluster,
+  type ExtendedScenario,
+} from '@barksim/authoring/internal';
 import { ContractError, listCallers, type CheckResult, type Micros, type RandomStream } from '@barksim/sim-core';
 import * as s from '@barksim/sim-core/schema';
 

@@ -4,11 +4,11 @@ import { describe, expect, it } from 'vitest';
 import { Bursts } from '../../src/cluster-clients/bursts.ts';
 import { CLIENT_HOST, ClusterClient } from '../../src/cluster-clients/cluster-client.ts';
 import { findStore, httpKeyValue } from '../../src/cluster-clients/http-key-value.ts';
-import type { HttpError, HttpRequest } from '../../src/cluster-clients/http-pool.ts';
+import type { HttpRequest } from '../../src/cluster-clients/http-pool.ts';
 import { RequestTemplate } from '../../src/cluster-clients/request-template.ts';
 import { HIGHEST } from '../support/extreme-random.ts';
 
-type Member = (path: string, request: HttpRequest) => [status: number, body?: string] | HttpError;
+type Member = (path: string, request: HttpRequest) => [status: number, body?: string] | string;
 
 const KEYS = { write: 'PUT kv:80/{key} {value}', read: 'GET kv:80/{key}' };
 const functions = httpKeyValue(KEYS);

@@ -31,7 +31,9 @@ export type Generators = { readonly [Kind in FaultKind]?: FaultGenerator<Fault &
 export type DrawableKind = FaultDefinition & FaultGenerator;
 
 /** The definition of a fault kind that the `services` package adds. Its generator is in `programs.ts`. */
-export type AddedFaultKind<Kind extends FaultKind = FaultKind> = { [Each in Kind]: ProgramFaultKind<Extract<Fault, { kind: Each }>> }[Kind];
+export type AddedFaultKind<Kind extends FaultKind = FaultKind> = {
+  [Each in Kind]: ProgramFaultKind<Extract<Fault, { kind: Each }>> & { readonly kind: Each };
+}[Kind];
 
 export function drawKind(definition: DrawableKind, drawing: FaultDrawing): readonly Fault[] {
   if ('draw' in definition) return definition.draw(drawing);

@@ -201,7 +201,9 @@ describe('a Linux program', SLOW, () => {
         scenario.extension!.obligations!.ofFirstRun.flatMap((find) => find(report, () => report, scenario)),
       );
     };
-    expect(await gapsAt(7002)).toMatch(/server1 and server2 never listened on port 7002. server1 listens on 7000, 7001/);
+    expect(await gapsAt(7002)).toMatch(
+      /server1 and server2 never listened on port 7002. server1 listens on 7000, 7001/,
+    );
     expect(await gapsAt(7000)).not.toContain('never listened');
   });
 

@@ -3,7 +3,14 @@ import type { Cluster, Dependency, FaultPlan, FaultTargets, MemberGroup } from '
 import type { FaultKind, NodeId } from '@barksim/sim-core';
 import { findBlackBoxClusters } from '../../profile/election-timeout.ts';
 import type { ServiceProfile } from '../../profile/learn-profile.ts';
-import { findReplicated, groupsWith, ownGroupsOf, withoutReadyMade, type GroupPath, type Traffic } from '../../profile/traffic.ts';
+import {
+  findReplicated,
+  groupsWith,
+  ownGroupsOf,
+  withoutReadyMade,
+  type GroupPath,
+  type Traffic,
+} from '../../profile/traffic.ts';
 import { TEST_NODE } from '../../workload/planned-steps.ts';
 
 /** A replicated server whose nodes can fail over to each other. */

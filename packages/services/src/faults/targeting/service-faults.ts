@@ -19,7 +19,14 @@ import type { FaultNeeds } from '../../workload/draw-workload.ts';
 import { TEST_NODE } from '../../workload/planned-steps.ts';
 import { PROXY_ANSWERS } from '../effects/connection-proxy.ts';
 import { PROCESS_FAULTS } from '../kinds/processes.ts';
-import { findDateTargets, findFailoverTargets, findMemberGroups, findPeers, findTrafficTargets, needsProfile } from './fault-targets.ts';
+import {
+  findDateTargets,
+  findFailoverTargets,
+  findMemberGroups,
+  findPeers,
+  findTrafficTargets,
+  needsProfile,
+} from './fault-targets.ts';
 
 /** Fault kinds left out of the default random mix. Only runs that test one situation, such as a failover, use them. */
 const FOCUSED_KINDS: readonly FaultKind[] = [

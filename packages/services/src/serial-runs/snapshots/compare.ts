@@ -1,7 +1,17 @@
 /** Compares snapshots as multisets of rows, allowing for different generated values and slightly different times. */
 import { createHash } from 'node:crypto';
 import { groupBy } from '@barksim/checkers/internal';
-import { fieldsOf, isRecord, listFields, listRows, listTables, mapFields, patternOfIgnore, unorderedText, type TableRow } from './fields.ts';
+import {
+  fieldsOf,
+  isRecord,
+  listFields,
+  listRows,
+  listTables,
+  mapFields,
+  patternOfIgnore,
+  unorderedText,
+  type TableRow,
+} from './fields.ts';
 import type { Cell, Row, Snapshot } from './snapshot.ts';
 import { mergeCloseTimes, millisOf, type Span } from './times.ts';
 
