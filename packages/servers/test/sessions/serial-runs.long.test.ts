@@ -90,7 +90,7 @@ it.for([MYSQL, MONGO])('finds a lost update in $name, and passes its fix', async
   // The key is masked in the stored plan, so the plans only match if this run masks it too.
   expect(failure.violation.seen).not.toContain('apiKey is');
   expect(JSON.stringify(failure)).not.toContain(SECRET);
-  expect(await reportFromRecordings(failure)).toMatch(/data\/serializable.*db\.accounts.*balance is \d+ instead of/);
+  expect(await reportFromRecordings(failure)).toMatch(/data\/serializable.*balance is \d+ instead of.*db\.accounts/);
 
   writeApp(kind.connect, kind.correct);
   const { verdict } = await withScenario((scenario) => callFromEventLoop(() => runSeed(scenario, 'trial-0')));

@@ -89,7 +89,8 @@ export function findMissingPorts(report: RunReport): Obligation[] {
   const portOf = (name: string) => (report.processes[name] as ServiceStatus | undefined)?.missingPort;
   const closed = nodesOf(report).filter(({ name }) => portOf(name) !== undefined);
   return [...groupBy(closed, ({ name, group }) => `${group} ${portOf(name)}`).values()].map((nodes) => {
-    const { name, group } = nodes[0]!;
+    // Describe a node that has ports open, since others may be rebooting.
+    const { name, group } = nodes.find((node) => report.processes[node.name]!.ports.length > 0) ?? nodes[0]!;
     const names = nodes.map((node) => node.name).join(' and ');
     const remedy = 'Set `port` to the port that clients connect to, and make the program listen on 0.0.0.0.';
     const missing = `${names} never listened on port ${portOf(name)}. ${describePorts(report, name)} ${remedy}`;

@@ -305,7 +305,7 @@ export class TrialSearch {
     const script = { ...this.#scriptOf({ mode: 'serial', order, waitMicros, how: '' }), variant };
     const key = JSON.stringify(script);
     const run = this.#cache.get(key) ?? runScript(this.#stage, planOf(this.#stage, script));
-    for (const [table, masked] of run.secrets!.tables) this.#secretTables.set(table, masked);
+    for (const [table, masked] of run.secrets?.tables ?? []) this.#secretTables.set(table, masked);
     this.#cache.delete(key);
     this.#cache.set(key, run);
     if (this.#cache.size > MAX_CACHED_RUNS) this.#cache.delete(this.#cache.keys().next().value!);

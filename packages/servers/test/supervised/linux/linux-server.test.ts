@@ -202,7 +202,7 @@ describe('a Linux program', SLOW, () => {
       );
     };
     expect(await gapsAt(7002)).toMatch(
-      /server1 and server2 never listened on port 7002. server1 listens on 7000, 7001/,
+      /server1 and server2 never listened on port 7002. server2 listens on 7000, 7001/,
     );
     expect(await gapsAt(7000)).not.toContain('never listened');
   });
