@@ -327,6 +327,9 @@ importers:
 
   packages/debugger:
     dependencies:
+      '@barksim/checkers':
+        specifier: workspace:*
+        version: link:../checkers
       '@barksim/sim-core':
         specifier: workspace:*
         version: link:../sim-core

@@ -228,7 +228,7 @@ const SHARED_CHUNKS = [
   { name: 'raft-nodes', test: /barkfs-nodes.dist.raft/ },
   { name: 'built-in-nodes', test: /barkfs-nodes.dist|scenarios.dist.\w+.zoo./ },
   { name: 'files', test: /fuzzer.dist.*\b(atomic-file|file-errors|make-directory)\.js$/ },
-  { name: 'terminal-text', test: /debugger.dist.rendering.(printable|wrapped)\.js$/ },
+  { name: 'terminal-text', test: /debugger.dist.rendering.(printable|values|wrapped)\.js$/ },
   { name: 'batches', test: /fuzzer.dist.seeds.(run-batch|stoppable)\.js$/ },
   { name: 'shrinker', test: /fuzzer.dist.shrink.shrink-failure\.js$/ },
 ];

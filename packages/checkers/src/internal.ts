@@ -14,5 +14,5 @@ export { checkHistory } from './registers/check-registers.ts';
 export { checkListAppend } from './transactions/check-anomalies.ts';
 export { CONSISTENCY_MODELS } from './transactions/consistency-models.ts';
 export type { Transaction } from './transactions/transaction.ts';
-export { groupBy } from './history/group-by.ts';
+export { addToGroup, groupBy } from './history/group-by.ts';
 export { countLeading } from './history/count-leading.ts';

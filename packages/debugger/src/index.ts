@@ -1,7 +1,6 @@
 // Run model
 export { DebugCursor } from './cursor/debug-cursor.ts';
 export {
-  describeDetails,
   describeNodes,
   detailsOf,
   listExposed,
@@ -9,9 +8,8 @@ export {
   type ExposedValue,
   type NodeDetails,
 } from './cursor/event-details.ts';
-export { inWords, type EventSentence, type RunMessage } from './model/run-event.ts';
+export { inWords, predicateOf, type EventSentence, type RunMessage } from './model/run-event.ts';
 export type { NetworkSplit } from './model/partitions.ts';
-export { predicateOf } from './model/gist.ts';
 export { LATER_EVENTS, RunModel } from './model/run-model.ts';
 export type { FieldChange, FieldTable, FieldValue, RunFields } from './model/run-fields.ts';
 export type { RunOperation } from './model/run-operations.ts';
@@ -19,7 +17,7 @@ export { buildOverview, type NodePhase, type OverviewEvent, type RunOverview } f
 export { findTurningPoints } from './model/turning-points.ts';
 export { reportedStoryOf, storyOf, toSavedStory, withStory } from './story/build-story.ts';
 export type { BranchChange } from './branches/change.ts';
-export { runBranch } from './branches/run-branch.ts';
+export { runBranch, type Branch } from './branches/run-branch.ts';
 export { failureIn } from './failure-in.ts';
 
 // Text

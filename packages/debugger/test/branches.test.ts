@@ -59,7 +59,7 @@ describe('a branch', () => {
   });
 
   it('can add a crash or remove a fault', () => {
-    const crashed = eventsOf({ action: 'crash', event: 5, node: 2, durationMicros: SECOND / 10 });
+    const crashed = eventsOf({ action: 'crash', event: 5, node: 2 });
     expect(crashed.find(({ header }) => header.kind === 'fault')).toMatchObject({
       atMicros: timeline.eventAt(5).atMicros + 1,
       header: { type: 'crash', data: { nodes: [2] } },
@@ -92,8 +92,5 @@ describe('a branch', () => {
     expect(problem({ action: 'fire', event: rumor })).toBe(`event ${rumor} does not handle a timer`);
     expect(problem({ action: 'duplicate', event: timer })).toBe(`event ${timer} does not handle a message`);
     expect(problem({ action: 'drop', event: 0 })).toBe('event 0 does not handle a message or a timer');
-    expect(problem({ action: 'drop', event: 99_999 })).toMatch(/^no event 99999: expected 0 to \d+$/);
-    expect(problem({ action: 'without', fault: 2 })).toBe('no fault 2: expected a position below 2');
-    expect(problem({ action: 'crash', event: 5, node: 3 })).toBe('no node 3: expected 0 to 2');
   });
 });

@@ -1,7 +1,8 @@
+import type { AnyProgram, Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import type { DebugTarget } from '../src/index.ts';
 import { answerTo } from './support/debug-script.ts';
-import { relayScenario } from './support/relay-scenario.ts';
+import { relayProgram, relayScenario } from './support/relay-scenario.ts';
 
 const target: DebugTarget = { scenario: relayScenario(Infinity), seed: '4' };
 
@@ -33,6 +34,16 @@ describe('blame', () => {
     expect(await answerTo(target, 'goto end', 'blame n1 rumors[2]')).toBe(
       ["n1 rumors[2] has been 'n2-1' since:", "  #26  0.200325s  n1 <- n2  rumor  { text: 'n2-1' }"].join('\n'),
     );
+  });
+
+  it('names the node that an id refers to', async () => {
+    const program: AnyProgram = { ...relayProgram, onMessage: (state, _message, from) => void (state.sender = from) };
+    const build: Scenario['build'] = (plan) => {
+      const spec = target.scenario.build(plan);
+      return { ...spec, nodes: spec.nodes.map((node) => ({ ...node, program })) };
+    };
+    const answer = await answerTo({ ...target, scenario: { ...target.scenario, build } }, 'goto 20', 'blame n1 sender');
+    expect(answer).toMatch(/^n1 sender has been (1 \(n2\)|2 \(n3\)) since:/);
   });
 
   it('does not look at later events', async () => {

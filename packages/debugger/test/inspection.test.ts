@@ -1,4 +1,5 @@
-import type { Plan, Scenario } from '@barksim/sim-core';
+import type { AnyProgram, Plan, Scenario } from '@barksim/sim-core';
+import { Mask } from '@barksim/wire';
 import { describe, expect, it } from 'vitest';
 import type { DebugTarget } from '../src/index.ts';
 import { answerTo } from './support/debug-script.ts';
@@ -162,4 +163,22 @@ describe('the other commands', () => {
     expect(await answerTo(target, 'goto 87', 'list 0')).toContain('n1 -> n2  rumor  lost (down)');
     expect(await answerTo(target, 'goto 162', 'list 0')).toContain('n1 -> n3  rumor  lost (cut)');
   });
+});
+
+it.each(['flight', 'timers', 'history'])('%s masks credentials', async (command) => {
+  const password = 'hunter2hunter2';
+  const program: AnyProgram = {
+    ...relayProgram,
+    onTimer(_state, _timer, host) {
+      host.history.invoke({ f: 'login', password });
+      host.send((host.id + 1) % 3, { type: 'thanks', password });
+      host.after(500_000, { type: 'tell', password });
+    },
+  };
+  const build: Scenario['build'] = (plan) => {
+    const spec = target.scenario.build(plan);
+    return { ...spec, nodes: spec.nodes.map((node) => ({ ...node, program })) };
+  };
+  const scenario: Scenario = { ...target.scenario, build, createMask: (learned) => new Mask(learned) };
+  expect(await answerTo({ ...target, scenario }, 'goto 1', command)).toContain("password: '**************'");
 });

@@ -31,7 +31,7 @@ async function firstEventOf(target: DebugTarget): Promise<number> {
 
 describe("a failure opens at its story's focus and mentions the other read in a race", () => {
   const target = withFocus({ focus, rival });
-  const reason = `The report says to look here first. To go to the violation at event ${violation}, `;
+  const reason = `The bug may be in this event. To go to the violation at event ${violation}, `;
   const otherRead = `The other read in this race is event 21 on n1, at ${file}:${line}.`;
   const source = new RegExp(`^> +${line} +host\\.sendWhenDurable`, 'm');
 

@@ -174,9 +174,9 @@ describe('the focus', () => {
     expect(render('gift7 is used twice', facts)).toMatchObject({ focus: focusAt(20), rival: focusAt(10) });
     const marked = render('gift7 is used twice', facts).lines.filter(({ isMarked }) => isMarked);
     expect(marked.map(({ eventIndex }) => eventIndex)).toEqual([10, 20]);
-    expect(storyOf('gift7 is used twice', facts).filter((line) => line.includes('stale read'))).toEqual([
-      expect.stringMatching(/^#10 .*GET \/coupons.*misses the write at #40/),
-      expect.stringMatching(/^#20 .*GET \/coupons.*misses the write at #30/),
+    expect(storyOf('gift7 is used twice', facts).filter((line) => line.includes('race: '))).toEqual([
+      expect.stringMatching(/^#10 .*GET \/coupons.*reads before the write at #40/),
+      expect.stringMatching(/^#20 .*GET \/coupons.*reads before the write at #30/),
     ]);
   });
 
@@ -203,8 +203,8 @@ describe('the focus', () => {
     const violation = violationWith('differs', { type: 'race', startMicros: 0 } as TraceFact);
     const { overlap } = render('', [...withLateRead(1, 10), ...withLateRead(2, 20)], { violation, tester: 'worker' });
     expect(overlap!.slice(0, 2)).toEqual([
-      'the first: GET /coupons/* (queue.js:10)',
-      'the second: GET /coupons/* (queue.js:20)',
+      'the first request issues GET /coupons/* (queue.js:10)',
+      'the second request issues GET /coupons/* (queue.js:20)',
     ]);
   });
 });

@@ -106,6 +106,29 @@ describe("a failure's story", () => {
     ]);
   });
 
+  it('shows a field that the check read, even if timers keep flipping it', () => {
+    const blinker: AnyProgram = {
+      ...bystander,
+      onTimer(state, timer, host) {
+        state.isAwake = !state.isAwake;
+        host.after(5_000, timer);
+      },
+    };
+    const build: Scenario['build'] = (plan) => ({
+      ...relay.build(plan),
+      nodes: [{ name: 'guard', program: blinker, options: {} }],
+      observer: (view, report) => ({
+        afterEvent() {
+          if (view.nowMicros > 50_000 && !(view.stateOf(0) as any).isAwake)
+            report.violation('p', 'awake', 'asleep', []);
+        },
+        save: () => null,
+        load() {},
+      }),
+    });
+    expect(storyOf({ ...forgetful, build }).at(-1)).toBe('guard: isAwake is false');
+  });
+
   it('points to the handler whose write was lost in a restart, rather than to the read', () => {
     const { focus } = withStory(forgetful, failureOf(forgetful, runSeed(forgetful, '0'))!).story!;
     expect(focus).toEqual({ eventIndex: 2, node: 'server', handler: 'write' });

@@ -15,7 +15,7 @@ const VOTE = { from: 'b', to: 'a', name: 'vote' };
 const NO_DETAILS = { index: 15, changes: [], reasons: [], disk: [], nodes: [] };
 
 describe('the header', () => {
-  const controls = { isDark: false, onTheme() {}, onHelp() {} };
+  const controls = { isDark: false, onTheme() {} };
 
   it('shows the violation and a button that jumps to it', async () => {
     const state = await openState(runWith({}, { violation: violationAt(15) }), {

@@ -15,18 +15,18 @@ export class Breakpoints {
   stopsAtViolation = true;
   /** The indexes of the events that have a breakpoint in the editor's event list (`RunDocument`). */
   events: readonly number[] = [];
-  criteria: readonly EventCriterion[] = [];
+  criteria: EventCriterion[] = [];
   places: readonly StatePlace[] = [];
 
   /** Returns the nearest event to pause at in the given direction, or undefined if there is none. */
   find(cursor: DebugCursor, isForward: boolean): Stop | undefined {
     const { position, timeline } = cursor;
     if (!isForward && position === 0) return undefined;
-    const writes = this.places.map(({ node, path }) =>
-      isForward
-        ? findNextWrite(timeline, idOf(node, cursor), path, position)
-        : findLastWrite(timeline, idOf(node, cursor), path, position - 1) || undefined,
-    );
+    const writes = this.places.map(({ node, path }) => {
+      const id = cursor.vocabulary.nodes.indexOf(node);
+      if (isForward) return findNextWrite(timeline, id, path, position);
+      return findLastWrite(timeline, id, path, position - 1) || undefined;
+    });
     const matches = this.criteria.map((each) => cursor.findEvent(isForward ? 'next' : 'previous', each));
     // If an event has several reasons to stop, the first in this list wins.
     const stops = [
@@ -42,8 +42,4 @@ export class Breakpoints {
 
 function stopsAt(events: readonly (number | undefined)[], reason: Stop['reason']): Stop[] {
   return events.flatMap((event) => (event === undefined ? [] : [{ event, reason }]));
-}
-
-function idOf(node: string, { vocabulary }: DebugCursor): number {
-  return vocabulary.nodes.indexOf(node);
 }

@@ -4,12 +4,10 @@ import type { DebugProtocol } from '@vscode/debugprotocol';
 import type { RunActivity, RunCall } from '../model/run-activity.ts';
 import { describeDuration, linesOf } from '../calls/call-text.ts';
 import { formatBody } from '../calls/format-body.ts';
-import type { Variables } from './variables.ts';
+import { variable, type Variables } from './variables.ts';
 
 /** Maximum number of calls or output lines to list. The most recent are kept. */
 const MAX_ITEMS = 100;
-
-const leaf = (name: string, value: string): DebugProtocol.Variable => ({ name, value, variablesReference: 0 });
 
 /** Adds a call's details to the editor's variable tree, and returns their `variablesReference`. */
 export function addCall(variables: Variables, call: RunCall): number {
@@ -17,20 +15,21 @@ export function addCall(variables: Variables, call: RunCall): number {
   const text = (name: string, lines: readonly string[]): DebugProtocol.Variable => ({
     name,
     value: lines.map((line) => line.trim()).join(' '),
-    variablesReference: lines.length < 2 ? 0 : variables.add(() => lines.map((line, at) => leaf(String(at + 1), line))),
+    variablesReference:
+      lines.length < 2 ? 0 : variables.add(() => lines.map((line, at) => variable(String(at + 1), line))),
   });
   const content = (name: string, shown: CallContent | undefined): DebugProtocol.Variable[] => [
     text(`${name} headers`, linesOf(shown?.head ?? '')),
-    text(name, shown === undefined ? [] : linesOf(formatBody(call, shown, name === 'request'))),
+    text(name, shown === undefined ? [] : linesOf(formatBody(call, shown))),
   ];
   return variables.add(() =>
     [
-      leaf('call', title),
-      leaf('nodes', `${node} -> ${target}`),
-      leaf('outcome', end?.outcome ?? 'no reply'),
-      leaf('took', describeDuration(call)),
-      leaf('fault', fault === undefined ? '' : `${node} ${fault}`),
-      leaf('handling', parent ?? ''),
+      variable('call', title),
+      variable('nodes', `${node} -> ${target}`),
+      variable('outcome', end?.outcome ?? 'no reply'),
+      variable('took', describeDuration(call)),
+      variable('fault', fault === undefined ? '' : `${node} ${fault}`),
+      variable('handling', parent ?? ''),
       ...content('request', request),
       ...content('reply', end?.reply ?? partialReply),
     ].filter(({ value }) => value !== ''),
@@ -52,5 +51,5 @@ export function addCalls(variables: Variables, { calls }: RunActivity, event: nu
 export function addConsole(variables: Variables, { output }: RunActivity, event: number, node?: string): number {
   const printed = output.filter((line) => line.node === node && line.eventIndex <= event).slice(-MAX_ITEMS);
   if (printed.length === 0) return 0;
-  return variables.add(() => printed.toReversed().map(({ eventIndex, text }) => leaf(`#${eventIndex}`, text)));
+  return variables.add(() => printed.toReversed().map(({ eventIndex, text }) => variable(`#${eventIndex}`, text)));
 }

@@ -11,7 +11,6 @@ import { callFromEventLoop, listenToHeartbeat } from '@barksim/sim-core';
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import type { DebugTarget } from '../target.ts';
 import { DebuggedRun } from './debugged-run.ts';
-import { Progress } from './progress.ts';
 import { messageOf, ProtocolStream } from './protocol-stream.ts';
 
 export interface DebugAdapterOptions {
@@ -46,8 +45,7 @@ export async function startDebugAdapter({ input, output, findTarget }: DebugAdap
   let run: DebuggedRun | undefined;
   await new Promise<void>((resolve) => {
     const launch = async (request: DebugProtocol.Request): Promise<void> => {
-      const progress = new Progress(stream);
-      const stopListening = listenToHeartbeat(({ events }) => progress.show(`running, event ${events}`, false));
+      const stopListening = listenToHeartbeat(({ events }) => stream.showProgress(`running, event ${events}`, false));
       try {
         const target = await findTarget(request.arguments as Readonly<Record<string, unknown>>);
         run = await callFromEventLoop(() => new DebuggedRun(target, stream));
@@ -57,7 +55,7 @@ export async function startDebugAdapter({ input, output, findTarget }: DebugAdap
         stream.refuse(request, messageOf(error));
       } finally {
         stopListening();
-        progress.end();
+        stream.endProgress();
       }
     };
     input.once('end', resolve);

@@ -5,23 +5,20 @@
 import { callFromEventLoop, type ReportedViolation } from '@barksim/sim-core';
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
-import type { EventCriterion } from '../cursor/event-criterion.ts';
 import type { LineDebugger } from '../lines/line-debugger.ts';
 import { CanceledError, type Direction, type MoveResult, type StepKind } from '../lines/line-types.ts';
 import { formatPath } from '../rendering/paths.ts';
 import { parseCriterion } from '../session/commands/navigation.ts';
-import type { DebugSession } from '../session/debug-session.ts';
+import { DebugSession } from '../session/debug-session.ts';
 import { openAtFocus } from '../session/open-at-focus.ts';
-import { openSession } from '../session/open-session.ts';
 import type { DebugTarget } from '../target.ts';
 import { Breakpoints, type Stop } from './breakpoints.ts';
 import { findStepTarget } from './event-steps.ts';
 import { DOCUMENT, EventView } from './event-view.ts';
 import { describeMoment, LineView, sourceAt } from './line-view.ts';
-import { Progress } from './progress.ts';
 import { messageOf, type ProtocolStream } from './protocol-stream.ts';
 import { RunDocument } from './run-document.ts';
-import { Variables, type StatePlace } from './variables.ts';
+import { variable, Variables, type StatePlace } from './variables.ts';
 
 /** Maximum line width of command output. */
 const WIDTH = 120;
@@ -52,14 +49,12 @@ interface StepArguments {
 const STEP_KINDS: readonly string[] = ['over', 'into', 'out', 'message', 'event', 'request'];
 
 export class DebuggedRun {
-  readonly #target: DebugTarget;
   readonly #cursor: DebugCursor;
   readonly #session: DebugSession;
   readonly #lines: LineDebugger;
   readonly #lineView: LineView;
   readonly #eventView: EventView;
   readonly #stream: ProtocolStream;
-  readonly #progress: Progress;
   readonly #document: RunDocument;
   readonly #variables = new Variables();
   readonly #breakpoints = new Breakpoints();
@@ -73,19 +68,18 @@ export class DebuggedRun {
   #moved: Promise<void> = Promise.resolve();
 
   constructor(target: DebugTarget, stream: ProtocolStream) {
-    const { cursor, session, lines } = openSession(target, false, () => WIDTH);
-    this.#target = target;
+    const session = new DebugSession(target, false, () => WIDTH);
+    const { cursor, lines } = session;
     this.#cursor = cursor;
     this.#session = session;
     this.#lines = lines;
-    this.#lineView = new LineView(lines);
+    this.#lineView = new LineView(lines, this.#variables);
     this.#stream = stream;
-    this.#progress = new Progress(stream);
     this.#document = new RunDocument(cursor.model);
     this.#eventView = new EventView(cursor, this.#document, this.#variables);
     lines.onProgress = ({ phase, event, lastEvent }) =>
-      this.#progress.show(phase === 'loading' ? phase : `${phase}, event ${event} of ${lastEvent}`, true);
-    const changes = session.describeChanges(target);
+      stream.showProgress(phase === 'loading' ? phase : `${phase}, event ${event} of ${lastEvent}`, true);
+    const changes = session.describeChanges();
     if (changes.length > 0) this.#notify(changes.join(' '));
     const { violation } = cursor.timeline;
     if (violation === undefined) return;
@@ -111,7 +105,7 @@ export class DebuggedRun {
       this.#stream.refuse(request, messageOf(error), showUser);
     }
     this.#requestsInProgress -= 1;
-    if (this.#requestsInProgress === 0) this.#progress.end();
+    if (this.#requestsInProgress === 0) this.#stream.endProgress();
   }
 
   close(): Promise<void> {
@@ -145,26 +139,17 @@ export class DebuggedRun {
     stackTrace: (request: DebugProtocol.StackTraceArguments) => this.#describeStack(request),
     scopes: async ({ frameId }: DebugProtocol.ScopesArguments) => {
       const frame = this.#lineView.findFrame(frameId);
-      const nodes = {
-        name: 'Nodes',
-        variablesReference: this.#eventView.addNodes(frame?.event ?? frameId - 1),
-        expensive: true,
-      };
-      if (frame === undefined) return { scopes: [...this.#eventView.describeScopes(frameId - 1), nodes] };
+      const index = frame?.event ?? frameId - 1;
+      const nodes = { name: 'Nodes', variablesReference: this.#eventView.addNodes(index), expensive: true };
+      if (frame === undefined) return { scopes: [...this.#eventView.describeScopes(index), nodes] };
       const parts = this.#variables.add(() =>
-        this.#eventView.describeScopes(frame.event).map(({ name, variablesReference }) => ({
-          name,
-          value: '',
-          variablesReference,
-        })),
+        this.#eventView.describeScopes(index).map((scope) => variable(scope.name, '', scope.variablesReference)),
       );
       const event = { name: `Event ${frame.event}`, variablesReference: parts, expensive: true };
       return { scopes: [...(await this.#lineView.describeScopes(frame)), event, nodes] };
     },
     variables: async ({ variablesReference }: DebugProtocol.VariablesArguments) => ({
-      variables:
-        (await this.#lineView.describeVariables(variablesReference)) ??
-        (await callFromEventLoop(() => this.#variables.childrenOf(variablesReference))),
+      variables: await callFromEventLoop(() => this.#variables.childrenOf(variablesReference)),
     }),
     source: () => ({ content: this.#document.text }),
     gotoTargets: ({ source, line }: DebugProtocol.GotoTargetsArguments) => ({
@@ -185,9 +170,8 @@ export class DebuggedRun {
       };
     },
     setFunctionBreakpoints: ({ breakpoints }: DebugProtocol.SetFunctionBreakpointsArguments) => {
-      const parsed = breakpoints.map(({ name }) => this.#parseCriterion(name));
-      this.#breakpoints.criteria = parsed.flatMap((each) => ('criterion' in each ? [each.criterion] : []));
-      return { breakpoints: parsed.map((each) => ({ verified: 'criterion' in each, ...('message' in each && each) })) };
+      this.#breakpoints.criteria = [];
+      return { breakpoints: breakpoints.map(({ name }) => this.#addCriterion(name)) };
     },
     setExceptionBreakpoints: ({ filters }: DebugProtocol.SetExceptionBreakpointsArguments) => {
       this.#breakpoints.stopsAtViolation = filters.includes('violation');
@@ -286,7 +270,7 @@ export class DebuggedRun {
     const { violation } = cursor.timeline;
     if (violation === undefined) return { reason: 'entry' };
     // Move to the event first, in case the user cancels the search for the line.
-    const text = openAtFocus(cursor, this.#target, { toViolation: 'click Continue' }).join('\n');
+    const text = openAtFocus(cursor, this.#session.target, 'click Continue').join('\n');
     const isFocus = cursor.focus !== undefined;
     // Also print the violation, because VS Code doesn't always show its exception popup in the event list, and closes
     // the popup after one step.
@@ -366,11 +350,12 @@ export class DebuggedRun {
     return event === undefined ? [] : [event];
   }
 
-  #parseCriterion(text: string): { readonly criterion: EventCriterion } | { readonly message: string } {
+  #addCriterion(text: string): DebugProtocol.Breakpoint {
     try {
-      return { criterion: parseCriterion({ cursor: this.#cursor }, text.trim().split(/\s+/), 'n2 crash') };
+      this.#breakpoints.criteria.push(parseCriterion(this.#cursor, text.trim().split(/\s+/)));
+      return { verified: true };
     } catch (error) {
-      return { message: (error as Error).message };
+      return { verified: false, message: messageOf(error) };
     }
   }
 

@@ -10,7 +10,7 @@ import { listPaths } from '../rendering/paths.ts';
 import { addCall, addCalls, addConsole } from './call-variables.ts';
 import { findCaller } from './event-steps.ts';
 import type { RunDocument } from './run-document.ts';
-import type { Variables } from './variables.ts';
+import { variable, type Variables } from './variables.ts';
 
 /** Maximum number of event frames in the call stack. */
 const MAX_FRAMES = 20;
@@ -59,7 +59,6 @@ export class EventView {
     const { header, change } = this.#cursor.timeline.eventAt(event);
     const scope = (name: string, variablesReference: number, expensive = false): DebugProtocol.Scope[] =>
       variablesReference === 0 ? [] : [{ name, variablesReference, expensive }];
-    const { data } = header;
     const listChanges = change && (() => describeChange(change, this.#cursor.world.secrets.mask).map(toVariable));
     return [
       ...scope('Call', call === undefined ? 0 : addCall(this.#variables, call)),
@@ -67,7 +66,7 @@ export class EventView {
       ...scope('Calls', addCalls(this.#variables, activity, event)),
       ...scope('Changed', listChanges === undefined ? 0 : this.#variables.add(listChanges)),
       ...scope('State', this.#addState(event, header.node)),
-      ...scope('Message', typeof data === 'object' && data !== null ? this.#variables.addValue(data) : 0),
+      ...scope('Message', this.#variables.addValue(header.data)),
       ...scope('Why', event === 0 ? 0 : this.#variables.add(() => this.#explain(event)), true),
     ];
   }
@@ -76,11 +75,9 @@ export class EventView {
   addNodes(event: number): number {
     return this.#variables.add(() => {
       const world = this.#cursor.timeline.worldAt(event);
-      const nodes = nodeStatuses(world).map(({ node, status }) => ({
-        name: node,
-        value: status,
-        variablesReference: this.#addStateIn(world, node),
-      }));
+      const nodes = nodeStatuses(world).map(({ node, status }) =>
+        variable(node, status, this.#addStateIn(world, node)),
+      );
       world.dispose();
       return nodes;
     });
@@ -97,16 +94,13 @@ export class EventView {
 
   #addStateIn({ nodes, secrets }: World, name: string): number {
     const state = secrets.mask(shownState(nodes.find((node) => node.name === name)!));
-    return typeof state === 'object' && state !== null ? this.#variables.addValue(state, { node: name, path: [] }) : 0;
+    return this.#variables.addValue(state, { node: name, path: [] });
   }
 
   #explain(event: number): DebugProtocol.Variable[] {
     const { cause, writes, origins } = this.#cursor.model.findReasons(event);
-    const describe = (index: number, name: string): DebugProtocol.Variable => ({
-      name,
-      value: index === 0 ? 'start of the run' : this.#describeFrame(index).name,
-      variablesReference: 0,
-    });
+    const describe = (index: number, name: string): DebugProtocol.Variable =>
+      variable(name, index === 0 ? 'start of the run' : this.#describeFrame(index).name);
     return [
       ...(cause === undefined ? [] : [describe(cause.index, cause.how)]),
       ...writes.map(({ index, paths }) => describe(index, listPaths(paths))),
@@ -116,5 +110,5 @@ export class EventView {
 }
 
 function toVariable(line: ChangeLine): DebugProtocol.Variable {
-  return { name: line.path, value: describeBeforeAndAfter(line, PLAIN), variablesReference: 0 };
+  return variable(line.path, describeBeforeAndAfter(line, PLAIN));
 }

@@ -4,12 +4,10 @@ import { formatMicros } from '@barksim/sim-core';
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import type { LineStop } from '../cursor/debug-cursor.ts';
 import type { LineDebugger } from '../lines/line-debugger.ts';
-import type { LineFrame, LineValue } from '../lines/line-types.ts';
+import type { LineFrame } from '../lines/line-types.ts';
+import { variable, type Variables } from './variables.ts';
 
-/**
- * The editor's call stack shows both source lines and simulation events. Frames and variables for source lines get ids
- * above this number, and those for events get lower ones.
- */
+/** Stack frames for source lines get ids above this number, and frames for events get lower ones. */
 const FIRST_ID = 1_000_000_000;
 
 /** Matches the optional prefix that limits a breakpoint condition to some nodes: `@n1 @n2 term > 3`. */
@@ -17,11 +15,13 @@ const NODES = /^\s*(?:@\S+\s*)*/;
 
 export class LineView {
   readonly #lines: LineDebugger;
+  readonly #variables: Variables;
   readonly #frames = new Map<number, LineFrame>();
   #lastId = FIRST_ID;
 
-  constructor(lines: LineDebugger) {
+  constructor(lines: LineDebugger, variables: Variables) {
     this.#lines = lines;
+    this.#variables = variables;
   }
 
   /** Looks up a source line frame. Returns undefined if the id belongs to an event frame. */
@@ -53,23 +53,25 @@ export class LineView {
   }
 
   async describeScopes({ id }: LineFrame): Promise<DebugProtocol.Scope[]> {
-    return (await this.#lines.scopes(id)).map(({ name, reference }) => ({
-      name,
-      variablesReference: FIRST_ID + reference,
-      expensive: false,
-    }));
+    const scopes = await this.#lines.scopes(id);
+    return scopes.map(({ name, reference }) => ({ name, variablesReference: this.#add(reference), expensive: false }));
   }
 
-  /** Returns a variable's children, or undefined if the variable isn't from a source line's stack frame. */
-  async describeVariables(reference: number): Promise<DebugProtocol.Variable[] | undefined> {
-    if (reference <= FIRST_ID) return undefined;
-    const variables = await this.#lines.variables(reference - FIRST_ID);
-    return variables.map((each) => ({ name: each.name, value: each.text, ...describeValue(each) }));
+  /** Converts a reference from the line debugger to one in the editor's variable tree. */
+  #add(parent: number): number {
+    if (parent === 0) return 0;
+    return this.#variables.add(async () => {
+      const children = await this.#lines.variables(parent);
+      return children.map(({ name, text, type, reference }) => ({
+        ...variable(name, text, this.#add(reference)),
+        type,
+      }));
+    });
   }
 
   async evaluate(expression: string, { id }: LineFrame) {
-    const value = await this.#lines.evaluate(expression, id);
-    return { body: { result: value.text, ...describeValue(value) }, note: value.note };
+    const { text, type, reference, note } = await this.#lines.evaluate(expression, id);
+    return { body: { result: text, type, variablesReference: this.#add(reference) }, note };
   }
 
   async setBreakpoints(
@@ -96,8 +98,4 @@ export function describeMoment({ node, event, atMicros }: Pick<LineStop, 'node' 
 
 export function sourceAt(file: string): DebugProtocol.Source {
   return { name: path.basename(file), path: path.resolve(file) };
-}
-
-function describeValue({ type, reference }: LineValue): { type: string; variablesReference: number } {
-  return { type, variablesReference: reference === 0 ? 0 : FIRST_ID + reference };
 }

@@ -8,6 +8,7 @@ const HEADER = /Content-Length: *(\d+)\r\n(?:[^\r\n]+\r\n)*\r\n/i;
 export class ProtocolStream {
   readonly #output: Writable;
   #sequence = 0;
+  #progressId: string | undefined;
 
   constructor(output: Writable) {
     this.#output = output;
@@ -27,6 +28,19 @@ export class ProtocolStream {
 
   sendEvent(event: string, body: object = {}): void {
     this.#send({ type: 'event', event, body });
+  }
+
+  /** Starts or updates the progress indicator. If `cancellable`, it has a button that sends a `cancel` request. */
+  showProgress(message: string, cancellable: boolean): void {
+    if (this.#progressId !== undefined)
+      return this.sendEvent('progressUpdate', { progressId: this.#progressId, message });
+    this.#progressId = `replay-${this.#sequence}`;
+    this.sendEvent('progressStart', { progressId: this.#progressId, title: 'barksim', message, cancellable });
+  }
+
+  endProgress(): void {
+    if (this.#progressId !== undefined) this.sendEvent('progressEnd', { progressId: this.#progressId });
+    this.#progressId = undefined;
   }
 
   respond({ seq, command }: DebugProtocol.Request, body: object = {}): void {

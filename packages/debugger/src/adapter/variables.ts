@@ -2,6 +2,7 @@
 import type { StatePath } from '@barksim/sim-core/internal';
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import { formatPath } from '../rendering/paths.ts';
+import { isObject, toKey } from '../rendering/short-values.ts';
 import { inOneLine } from '../rendering/values.ts';
 
 const VALUE_WIDTH = 200;
@@ -12,13 +13,15 @@ export interface StatePlace {
   readonly path: StatePath;
 }
 
-interface Container {
-  readonly children: () => DebugProtocol.Variable[];
-  readonly place: StatePlace | undefined;
+type Children = DebugProtocol.Variable[] | Promise<DebugProtocol.Variable[]>;
+
+/** Pass the result of `Variables.add` as `variablesReference` to make the variable expandable. */
+export function variable(name: string, value: string, variablesReference = 0): DebugProtocol.Variable {
+  return { name, value, variablesReference };
 }
 
 export class Variables {
-  #containers: Container[] = [];
+  #containers: { readonly children: () => Children; readonly place: StatePlace | undefined }[] = [];
 
   /** Invalidates all references. Call this when the position changes, since the editor then refetches everything. */
   clear(): void {
@@ -26,43 +29,32 @@ export class Variables {
   }
 
   /** Registers an expandable variable, and returns the reference that the editor uses to request its children. */
-  add(children: () => DebugProtocol.Variable[], place?: StatePlace): number {
+  add(children: () => Children, place?: StatePlace): number {
     return this.#containers.push({ children, place });
   }
 
-  /** Registers an object as an expandable variable. If it is part of a node's state, `place` is its location there. */
-  addValue(value: object, place?: StatePlace): number {
-    return this.add(
-      () =>
-        entriesOf(value).map(([key, child]) => {
-          const childPlace = place && { ...place, path: [...place.path, key] };
-          return {
-            name: String(key),
-            value: inOneLine(child, VALUE_WIDTH),
-            variablesReference: hasChildren(child) ? this.addValue(child, childPlace) : 0,
-            ...(childPlace !== undefined && {
-              evaluateName: `state ${childPlace.node} ${formatPath(childPlace.path)}`,
-            }),
-          };
-        }),
-      place,
-    );
+  /** Like `add`, but returns 0 for a primitive. If the value is in a node's state, `place` is its location there. */
+  addValue(value: unknown, place?: StatePlace): number {
+    const describe = ([key, child]: [string | number, unknown]): DebugProtocol.Variable => {
+      const childPlace = place && { ...place, path: [...place.path, key] };
+      const reference = isObject(child) && entriesOf(child).length > 0 ? this.addValue(child, childPlace) : 0;
+      return {
+        ...variable(String(key), inOneLine(child, VALUE_WIDTH), reference),
+        ...(childPlace && { evaluateName: `state ${childPlace.node} ${formatPath(childPlace.path)}` }),
+      };
+    };
+    return isObject(value) ? this.add(() => entriesOf(value).map(describe), place) : 0;
   }
 
-  childrenOf(reference: number): DebugProtocol.Variable[] {
+  childrenOf(reference: number): Children {
     return this.#containers[reference - 1]?.children() ?? [];
   }
 
   /** Returns a child's location in its node's state, or undefined if it isn't part of any state. */
   placeOf(reference: number, name: string): StatePlace | undefined {
     const place = this.#containers[reference - 1]?.place;
-    if (place === undefined) return undefined;
-    return { ...place, path: [...place.path, /^\d+$/.test(name) ? Number(name) : name] };
+    return place && { ...place, path: [...place.path, toKey(name)] };
   }
-}
-
-function hasChildren(value: unknown): value is object {
-  return typeof value === 'object' && value !== null && entriesOf(value).length > 0;
 }
 
 function entriesOf(value: object): [string | number, unknown][] {

@@ -21,30 +21,19 @@ export interface ChangedPlan {
 
 const CRASH_MICROS = SECOND;
 
-/** Returns the changed plan. Throws ChangeError if the run has no such event, node or fault. */
+/** Returns the changed plan. Throws ChangeError if the change doesn't apply to its event, or comes too late. */
 export function changePlan(timeline: Timeline, change: BranchChange): ChangedPlan {
   const { plan } = timeline;
   if (change.action === 'without')
     return typeof change.fault === 'number' ? removeFault(plan, change.fault) : removeInterventions(plan, change.fault);
-  const { event } = change;
-  if (!Number.isInteger(event) || event < 0 || event > timeline.totalEvents)
-    throw new ChangeError(`no event ${event}: expected 0 to ${timeline.totalEvents}`);
-  switch (change.action) {
-    case 'crash':
-      return crashNode(timeline, change);
-    case 'reseed': {
-      const reseed = { atMicros: timeline.eventAt(event).atMicros, seed: change.seed };
-      return { plan: { ...plan, reseed }, description: `with different random numbers after event ${event}` };
-    }
-    default:
-      return intervene(timeline, change);
-  }
+  if (change.action === 'crash') return crashNode(timeline, change);
+  if (change.action !== 'reseed') return intervene(timeline, change);
+  const reseed = { atMicros: timeline.eventAt(change.event).atMicros, seed: change.seed };
+  return { plan: { ...plan, reseed }, description: `with different random numbers after event ${change.event}` };
 }
 
 function removeFault(plan: Plan, position: number): ChangedPlan {
-  const fault = plan.faults[position];
-  if (fault === undefined)
-    throw new ChangeError(`no fault ${position}: expected a position below ${plan.faults.length}`);
+  const fault = plan.faults[position]!;
   const faults = plan.faults.toSpliced(position, 1);
   return { plan: { ...plan, faults }, description: `without the ${fault.kind} fault at ${formatMicros(fault.at)}` };
 }
@@ -54,16 +43,11 @@ function removeInterventions(plan: Plan, kind: string): ChangedPlan {
   return { plan: { ...plan, interventions }, description: `without the ${kind} fault` };
 }
 
-function crashNode(
-  timeline: Timeline,
-  { event, node, durationMicros = CRASH_MICROS }: Extract<BranchChange, { readonly action: 'crash' }>,
-): ChangedPlan {
+function crashNode(timeline: Timeline, { event, node }: BranchChange & { readonly action: 'crash' }): ChangedPlan {
   const { plan } = timeline;
-  const { nodes } = timeline.scenario.build(plan, timeline.bug);
-  const name = nodes[node]?.name;
-  if (name === undefined) throw new ChangeError(`no node ${node}: expected 0 to ${nodes.length - 1}`);
+  const { name } = timeline.scenario.build(plan, timeline.bug).nodes[node]!;
   const at = timeline.eventAt(event).atMicros + 1;
-  const until = Math.min(at + durationMicros, quietFrom(timeline));
+  const until = Math.min(at + CRASH_MICROS, quietFrom(timeline));
   if (until <= at) throw new ChangeError(TOO_LATE);
   const fault: Fault = { kind: 'crash', nodes: [node], at, until };
   return {

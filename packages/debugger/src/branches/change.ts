@@ -13,8 +13,8 @@ export type BranchChange =
   | { readonly action: 'duplicate'; readonly event: number }
   /** Fires the timer as soon as it is set. */
   | { readonly action: 'fire'; readonly event: number }
-  /** Crashes the node after the event. By default, it restarts one second later. */
-  | { readonly action: 'crash'; readonly event: number; readonly node: NodeId; readonly durationMicros?: Micros }
+  /** Crashes the node after the event. It restarts one second later. */
+  | { readonly action: 'crash'; readonly event: number; readonly node: NodeId }
   /** Removes the fault at this index in the plan. A string such as `drop` removes all such per-message faults. */
   | { readonly action: 'without'; readonly fault: number | string }
   /** Draws all random numbers after the event from a different seed. */

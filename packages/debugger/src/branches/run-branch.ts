@@ -13,7 +13,6 @@ import {
   type ReportedViolation,
   type Timeline,
 } from '@barksim/sim-core';
-import { timelessIdentityOf } from '../model/gist.ts';
 import { inWords, type NodeSentence } from '../model/run-event.ts';
 import { RunModel } from '../model/run-model.ts';
 import type { BranchChange } from './change.ts';
@@ -65,15 +64,17 @@ function describeVerdict(before: ReportedViolation | undefined, after: ReportedV
 /** How many events to search, once the runs diverge, for a notable event to mention in the branch's summary. */
 const MAX_EVENTS = 500;
 
+/** Returns a key for comparing sentences. It ignores times, because they differ slightly in every branch. */
+const keyOf = (sentence: NodeSentence): string => inWords(sentence).replaceAll(/\d+\.\d+s/g, '');
+
 /** Describes the most important event that happens in the branch but not in the original. The earliest wins ties. */
 function findTurningPoint(timeline: Timeline, branch: Timeline, firstDifference: number): string | undefined {
   const narrate = (run: Timeline): readonly NodeSentence[] => {
     const last = Math.min(run.totalEvents, firstDifference + MAX_EVENTS);
     return firstDifference > last ? [] : new RunModel(run).narrate(firstDifference, last).sentences;
   };
-  // Ignore times, because they differ slightly in every branch.
-  const known = new Set(narrate(timeline).map(timelessIdentityOf));
-  const added = narrate(branch).filter((event) => !known.has(timelessIdentityOf(event)));
+  const known = new Set(narrate(timeline).map(keyOf));
+  const added = narrate(branch).filter((event) => !known.has(keyOf(event)));
   const importance = Math.max(...added.map((event) => event.importance));
   const turningPoint = added.find((event) => event.importance === importance);
   return turningPoint && inWords(turningPoint);

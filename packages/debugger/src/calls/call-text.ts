@@ -27,12 +27,8 @@ export const describePlace = ({ file, line }: SourcePlace): string => `${printab
 
 /** Splits a program's output into lines that are safe to print. */
 export function linesOf(text: string): string[] {
-  return text === ''
-    ? []
-    : text
-        .trimEnd()
-        .split(/\r?\n/)
-        .map((line) => printable(line.replaceAll('\t', '  ')));
+  const expanded = text.trimEnd().replaceAll('\t', '  ');
+  return text === '' ? [] : expanded.split(/\r?\n/).map(printable);
 }
 
 export function describeDuration({ start, end }: RunCall): string {
@@ -54,7 +50,7 @@ function describeRoute({ node, target, file, isPushed }: RunCall, palette: Palet
 export function tabulateCalls(calls: readonly RunCall[], { palette, width }: CallStyle): string[] {
   const hasTimes = width >= MIN_WIDTH_WITH_TIMES;
   const tabulate = (titleOf: (call: RunCall) => string): string[] => {
-    const heading = ['id', 'event', ...(hasTimes ? ['time'] : []), 'nodes', 'call', 'outcome', 'took'];
+    const heading = ['id', 'start', ...(hasTimes ? ['time'] : []), 'nodes', 'call', 'outcome', 'took'];
     const rows = calls.map((call) => [
       call.fault === undefined ? call.id : palette.bad(`${call.id}!`),
       `#${call.start.eventIndex}`,
@@ -111,7 +107,7 @@ export function describeCall(call: RunCall, activity: RunActivity, { palette, wi
     place !== undefined && ['source', showLine(place, width - LABELS_WIDTH)],
   ];
   const section = (name: string, content: CallContent | undefined): string[] => {
-    const body = content === undefined ? '' : formatBody(call, content, name === 'request');
+    const body = content === undefined ? '' : formatBody(call, content);
     const cut = content?.wholeBytes === undefined ? '' : `Truncated. The full body is ${content.wholeBytes} bytes.`;
     // Put the body before the headers, so that it is visible on a small screen.
     const lines = [...linesOf(body), ...[cut, content?.head ?? ''].flatMap(linesOf).map(palette.faint)];

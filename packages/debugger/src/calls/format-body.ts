@@ -9,8 +9,8 @@ const MAX_INLINE = 40;
 const MAX_DEPTH = 20;
 const JSON_TOKEN = /"(?:[^"\\]|\\.)*"|[{}[\],:]|[^\s"{}[\],:]+/g;
 
-export function formatBody(call: RunCall, { body }: CallContent, isRequest: boolean): string {
-  return isRequest && call.isSql ? formatSql(body) : formatJson(body);
+export function formatBody(call: RunCall, content: CallContent): string {
+  return content === call.request && call.isSql ? formatSql(content.body) : formatJson(content.body);
 }
 
 /** Pretty-prints JSON. Anything else is returned unchanged. */

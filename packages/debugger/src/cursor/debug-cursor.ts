@@ -102,10 +102,6 @@ export class DebugCursor {
     return this.#headers.get(event);
   }
 
-  nameOf(node: number): string {
-    return this.vocabulary.nodes[node] ?? `node ${node}`;
-  }
-
   findNode(name: string): DebugNode | undefined {
     return this.world.nodes.find((node) => node.name === name);
   }
@@ -135,7 +131,7 @@ export class DebugCursor {
 
   /** Returns the next or previous event that matches the criterion. */
   findEvent(direction: 'next' | 'previous', criterion: EventCriterion): number | undefined {
-    const accepts = (header: TraceLine): boolean => matches(header, criterion, (node) => this.nameOf(node));
+    const accepts = (header: TraceLine): boolean => matches(header, criterion, this.model.nodes);
     if (direction === 'next') return this.timeline.findNext(this.#position, accepts);
     return this.timeline.findPrevious(this.#position, accepts);
   }

@@ -1,5 +1,5 @@
 /** Describes what is on a node's disk and which parts are durable. */
-import type { NamedFile } from '@barksim/sim-core';
+import { counted, type NamedFile } from '@barksim/sim-core';
 import type { DiskImage } from '@barksim/sim-core/internal';
 import type { DebugNode } from './debug-cursor.ts';
 import { maskAt, type Mask } from '../rendering/paths.ts';
@@ -42,7 +42,7 @@ function describeLog(name: string, log: LogSave, maxRecords: number, style: Disk
   const durableExtent = durable.length === 0 ? 'none' : `${durableFirstIndex}..${durableLast}`;
   const lines = [`  log ${style.palette.type(name)}  ${extent}, durable: ${durableExtent}`];
   const from = Math.max(0, records.length - maxRecords);
-  if (from > 0) lines.push(style.palette.faint(`    ${from} earlier ${from === 1 ? 'record' : 'records'}`));
+  if (from > 0) lines.push(style.palette.faint(`    ${counted(from, 'earlier record')}`));
   for (let at = from; at < records.length; at += 1) {
     const index = firstIndex + at;
     const isDurable = index <= durableLast && durable[index - durableFirstIndex] === records[at];
@@ -80,7 +80,7 @@ function describeStored(name: string, value: unknown, { mask, width }: DiskStyle
 
 function describeFiles(saved: DiskImage, style: DiskStyle): string[] {
   const show = (bytes: Uint8Array | undefined, missing: string): string =>
-    bytes === undefined ? missing : `${extentOf(bytes)}  ${startOf(bytes)}`;
+    bytes === undefined ? missing : `${counted(bytes.length, 'byte')}  ${startOf(bytes)}`;
   return saved.files.flatMap(([name, file]) => {
     const lines = [`  file ${style.palette.type(name)}  ${show(file.bytes, 'absent')}`];
     if (!areEqual(file.bytes, file.durable))
@@ -97,7 +97,7 @@ function describeFiles(saved: DiskImage, style: DiskStyle): string[] {
 function describeNamedFile({ path, bytes, durable }: NamedFile, style: DiskStyle): string[] {
   const contentStyle = { ...style, width: style.width - path.length - 24 };
   const show = (content: Uint8Array | undefined): string =>
-    content === undefined ? 'none' : `${extentOf(content)}  ${textOrBytes(content, contentStyle)}`;
+    content === undefined ? 'none' : `${counted(content.length, 'byte')}  ${textOrBytes(content, contentStyle)}`;
   const lines = [`  ${style.palette.type(path)}  ${bytes === undefined ? 'deleted' : show(bytes)}`];
   if (!areEqual(bytes, durable)) lines.push(style.palette.bad(`    not durable; durable content: ${show(durable)}`));
   return lines;
@@ -107,10 +107,6 @@ function textOrBytes(bytes: Uint8Array, { mask, width }: DiskStyle): string {
   const text = new TextDecoder().decode(bytes.subarray(0, width * 4));
   // oxlint-disable-next-line eslint/no-control-regex -- finds binary data
   return /[\x00-\x08\ufffd]/.test(text) ? startOf(bytes) : textInOneLine(mask(text), width);
-}
-
-function extentOf(bytes: Uint8Array): string {
-  return `${bytes.length} ${bytes.length === 1 ? 'byte' : 'bytes'}`;
 }
 
 /** Formats the first few bytes as hex. */

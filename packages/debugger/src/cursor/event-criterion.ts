@@ -1,6 +1,7 @@
 /** Search criteria for events. */
-import { EVENT_KINDS, FAULT_KINDS, targetsOf, type Fault, type TraceLine } from '@barksim/sim-core';
+import { EVENT_KINDS, FAULT_KINDS, type Fault, type TraceLine } from '@barksim/sim-core';
 import type { World } from '@barksim/sim-core/internal';
+import type { RunNodes } from '../model/run-nodes.ts';
 
 /** An event matches if all given fields match. */
 export interface EventCriterion {
@@ -19,22 +20,15 @@ export interface EventVocabulary {
 }
 
 export function vocabularyOf(world: World): EventVocabulary {
-  const types = new Set<string>();
-  for (const { program } of world.nodes) {
-    for (const type of program.messageTypes) types.add(type);
-    for (const type of program.timerTypes) types.add(type);
-  }
-  for (const kind of FAULT_KINDS) types.add(kind);
-  for (const { kind } of world.faults.faults) types.add(kind);
+  const handled = world.nodes.flatMap(({ program }) => [...program.messageTypes, ...program.timerTypes]);
+  const types = new Set([...handled, ...FAULT_KINDS, ...world.faults.faults.map(({ kind }) => kind)]);
   return { nodes: world.nodes.map(({ name }) => name), kinds: [...EVENT_KINDS], types: [...types] };
 }
 
-export function matches(header: TraceLine, criterion: EventCriterion, nameOf: (node: number) => string): boolean {
-  const { node, kind, type } = criterion;
+export function matches(header: TraceLine, { node, kind, type }: EventCriterion, nodes: RunNodes): boolean {
   if (kind !== undefined && header.kind !== kind) return false;
   if (type !== undefined && header.type !== type) return false;
   if (node === undefined || header.node === node) return true;
   const isFault = header.kind === 'fault' || header.kind === 'heal';
-  if (!isFault) return false;
-  return targetsOf(header.data as Fault).some((target) => typeof target === 'number' && nameOf(target) === node);
+  return isFault && nodes.targetsOf(header.data as Fault).includes(node);
 }

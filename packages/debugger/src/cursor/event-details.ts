@@ -48,11 +48,6 @@ const DISK_WIDTH = 100;
 /** The details that are only available while the simulation is paused right after the event. */
 export type NodeDetails = Pick<EventDetails, 'index' | 'nodes' | 'disk' | 'state'>;
 
-/** Describes the debugger's current event. */
-export function describeDetails({ model, event, world }: DebugCursor, ids?: NodeIds): EventDetails {
-  return detailsOf(model, describeNodes(model, world, event.header.node), world.secrets.mask, { ids });
-}
-
 /** Adds an event's changes, causes and payload to its `NodeDetails`, and masks credentials. */
 export function detailsOf(
   model: RunModel,

@@ -1,5 +1,6 @@
 /** Exports a failing run for other tools, and for issues and READMEs. */
 import type { Failure, Scenario } from '@barksim/sim-core';
+import { followOperations } from '../model/run-operations.ts';
 import { modelForStory } from '../story/origin-budget.ts';
 import { buildStory } from '../story/build-story.ts';
 import type { ExportedRun } from './exported-run.ts';
@@ -33,7 +34,11 @@ export interface ExportOptions {
 /** Returns the contents of the exported file. */
 export function exportFailure(scenario: Scenario, failure: Failure, { format, isComplete }: ExportOptions): string {
   const maxEvents = isComplete === true ? MAX_EXPORTED_EVENTS : undefined;
-  const { narration, chosenEvents } = buildStory(modelForStory(scenario, failure), { ...failure, maxEvents });
+  const model = modelForStory(scenario, failure);
+  const { narration, chosenEvents } = buildStory(model, { ...failure, maxEvents });
   const allEvents = narration.describeEvents();
-  return FORMATS[format]({ failure, events: isComplete === true ? allEvents : chosenEvents(), allEvents });
+  const events = isComplete === true ? allEvents : chosenEvents();
+  const operations = followOperations(model);
+  for (const event of narration.events) operations.add(event);
+  return FORMATS[format]({ failure, events, allEvents, operations: operations.finish() });
 }

@@ -1,5 +1,6 @@
 /** Formats a run as a Mermaid sequence diagram, which GitHub and GitLab render in issues and READMEs. */
-import { nodesIn, withoutLosses, type EventSentence } from '../model/run-event.ts';
+import { groupBy } from '@barksim/checkers/internal';
+import { nodesIn, predicateOf, withoutLosses, type EventSentence } from '../model/run-event.ts';
 import { wrapped } from '../rendering/wrapped.ts';
 import type { ExportedRun } from './exported-run.ts';
 
@@ -8,26 +9,23 @@ const NOTE_WIDTH = 36;
 /** The line width of a note that spans the whole diagram, in characters per node. */
 const WIDTH_PER_NODE = 26;
 
-export function toMermaid(run: ExportedRun): string {
-  const { events, failure } = run;
+export function toMermaid({ events, failure }: ExportedRun): string {
   const nodes = nodesIn(events, failure.violation.nodes, failure.nodeNames);
   const idOf = (name: string): string => (isWord(name) ? name : `node${nodes.indexOf(name) + 1}`);
   const fullWidth = Math.max(NOTE_WIDTH, nodes.length * WIDTH_PER_NODE);
   const everyone = [...new Set([nodes[0] as string, nodes.at(-1) as string])].map(idOf).join(',');
-  const note = (over: string, text: string, width: number): string =>
-    `  Note over ${over}: ${text
-      .split('; ')
-      .flatMap((part) => wrapped(part, width).split('\n'))
-      .map(escape)
-      .join('<br/>')}`;
+  const note = (over: string, text: string, width: number): string => {
+    const rows = text.split('; ').flatMap((part) => wrapped(part, width).split('\n'));
+    return `  Note over ${over}: ${rows.map(escape).join('<br/>')}`;
+  };
   const lines = nodes.map((name) => `  participant ${idOf(name)}${isWord(name) ? '' : ` as ${escape(name)}`}`);
   for (const { index, arrival, isRoutineArrival, sentences, isMinor, losses } of events) {
     if (arrival !== undefined && !isRoutineArrival)
       lines.push(`  ${idOf(arrival.from)}->>${idOf(arrival.to)}: ${escape(arrival.name)}`);
-    for (const [node, texts] of isMinor ? [] : textsByNode(sentences)) {
+    for (const [node, own] of isMinor ? [] : groupBy(sentences, (sentence) => sentence.node)) {
       const over = node === undefined ? everyone : idOf(node);
       const width = node === undefined ? fullWidth : NOTE_WIDTH;
-      lines.push(note(over, `#${index} ${texts.join('; ')}`, width));
+      lines.push(note(over, `#${index} ${own.map(withoutNode).join('; ')}`, width));
     }
     for (const { from, to, name } of losses) lines.push(`  ${idOf(from)}-x${idOf(to)}: ${escape(name)} (lost)`);
   }
@@ -42,18 +40,9 @@ export function toMermaid(run: ExportedRun): string {
   ].join('\n');
 }
 
-function textsByNode(sentences: readonly EventSentence[]): Map<string | undefined, string[]> {
-  const texts = new Map<string | undefined, string[]>();
-  for (const sentence of sentences)
-    texts.set(sentence.node, [...(texts.get(sentence.node) ?? []), predicateOf(sentence)]);
-  return texts;
-}
-
 /** Strips the node name from a sentence, because the note is already drawn over that node. */
-function predicateOf(sentence: EventSentence): string {
-  const { node } = sentence;
-  const text = withoutLosses(sentence);
-  return node !== undefined && text.startsWith(node) ? text.slice(node.length).replace(/^:? /, '') : text;
+function withoutNode(sentence: EventSentence): string {
+  return predicateOf({ ...sentence, text: withoutLosses(sentence) }).replace(/^:? /, '');
 }
 
 /** Whether a name is a valid Mermaid participant id. */

@@ -2,9 +2,8 @@
  * Writes a trace for ui.perfetto.dev, in Chrome's trace event format. Nodes become threads, messages become arrows
  * between events, and faults and operations become spans.
  */
-import { toPlainJson, type Fault, type Micros, type OperationId } from '@barksim/sim-core';
+import { toPlainJson, type Fault, type Micros } from '@barksim/sim-core';
 import { summaryOf, type TracedEvent } from '../model/run-event.ts';
-import type { OperationStep } from '../model/trace-facts.ts';
 import { nameRun } from '../report/run-name.ts';
 import type { ExportedRun } from './exported-run.ts';
 
@@ -24,7 +23,7 @@ interface Bar {
   dur: number;
 }
 
-export function toPerfetto({ failure, events, allEvents }: ExportedRun): string {
+export function toPerfetto({ failure, events, allEvents, operations }: ExportedRun): string {
   const { nodeNames, violation } = failure;
   // Thread 0 holds the events that don't belong to a node, such as faults.
   const threads = ['simulator', ...nodeNames];
@@ -55,21 +54,16 @@ export function toPerfetto({ failure, events, allEvents }: ExportedRun): string 
       traceEvents.push({ ph: 'b', ...span, ts }, { ph: 'e', ...span, ts: Math.min(until, violation.atMicros) });
     }
   }
-  for (const { id, node, text, from, to = violation.atMicros } of operationsOf(allEvents)) {
-    const span = { cat: 'operation', name: text, id: `operation ${id}`, tid: threads.indexOf(node) };
-    traceEvents.push({ ph: 'b', ...span, ts: from }, { ph: 'e', ...span, ts: to });
+  const timeOf = (index: number): Micros => allEvents[index - allEvents[0]!.index]!.atMicros;
+  for (const [id, { client, call, start, end }] of operations.entries()) {
+    const span = { cat: 'operation', name: call, id: `operation ${id}`, tid: threads.indexOf(client) };
+    const endMicros = end === undefined ? violation.atMicros : timeOf(end);
+    traceEvents.push({ ph: 'b', ...span, ts: timeOf(start) }, { ph: 'e', ...span, ts: endMicros });
   }
   const { property, expected, seen, nodes, atMicros: ts } = violation;
   const tid = Math.max(0, threads.indexOf(nodes[0] ?? ''));
-  traceEvents.push({
-    ph: 'i',
-    s: 'g',
-    cat: 'violation',
-    name: `violation of ${property}`,
-    tid,
-    ts,
-    args: { expected, seen },
-  });
+  const name = `violation of ${property}`;
+  traceEvents.push({ ph: 'i', s: 'g', cat: 'violation', name, tid, ts, args: { expected, seen } });
   const lines = traceEvents.map((event) => JSON.stringify({ pid: 1, ...event }));
   return `{"displayTimeUnit":"ms","traceEvents":[\n${lines.join(',\n')}\n]}\n`;
 }
@@ -90,27 +84,4 @@ function placeBars(events: readonly TracedEvent[], threadOf: (node: string) => n
     bars.set(index, bar);
   }
   return bars;
-}
-
-interface ExportedOperation {
-  readonly id: OperationId;
-  readonly node: string;
-  readonly text: string;
-  readonly from: Micros;
-  /** The end time, or undefined if the operation never finished. */
-  to?: Micros;
-}
-
-function operationsOf(events: readonly TracedEvent[]): ExportedOperation[] {
-  const operations = new Map<OperationId, ExportedOperation>();
-  for (const { kind, node, atMicros, data } of events.flatMap(({ lines }) => lines)) {
-    if (kind === 'invoke') {
-      const { id, operation } = data as OperationStep;
-      operations.set(id, { id, node: node as string, text: JSON.stringify(toPlainJson(operation)), from: atMicros });
-    } else if (kind === 'return') {
-      const operation = operations.get((data as OperationStep).id);
-      if (operation !== undefined) operation.to = atMicros;
-    }
-  }
-  return [...operations.values()];
 }

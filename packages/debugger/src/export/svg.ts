@@ -55,8 +55,7 @@ interface Row {
   readonly lines: readonly string[];
 }
 
-export function toSvg(run: ExportedRun): string {
-  const { failure, events } = run;
+export function toSvg({ failure, events }: ExportedRun): string {
   const { violation } = failure;
   const nodes = nodesIn(events, failure.violation.nodes, failure.nodeNames);
   const laneWidth = Math.min(MAX_LANE_WIDTH, LANES_WIDTH / nodes.length);
@@ -85,22 +84,15 @@ export function toSvg(run: ExportedRun): string {
     tag('style', {}, STYLE),
     tag('rect', { class: 'paper', width: WIDTH, height, rx: 6 }),
     ...title.map(({ line, kind }, at) => textAt(MARGIN, MARGIN + (at + 0.5) * LINE_HEIGHT, kind, line)),
-    ...(last?.event.index === violation.eventIndex
-      ? [
-          tag('rect', {
-            class: 'band',
-            x: 0,
-            y: last.y - LINE_HEIGHT / 2 - 4,
-            width: WIDTH,
-            height: bottom - last.y + 8,
-          }),
-        ]
-      : []),
-    ...nodes.flatMap((name) => [
-      textAt(laneOf(name), top, 'name', shortened(name, laneWidth / CHARACTER_WIDTH)),
-      tag('path', { class: 'lane', d: `M${laneOf(name)} ${top + 12}V${bottom}` }),
-    ]),
   ];
+  if (last?.event.index === violation.eventIndex) {
+    const y = last.y - LINE_HEIGHT / 2 - 4;
+    parts.push(tag('rect', { class: 'band', x: 0, y, width: WIDTH, height: bottom - last.y + 8 }));
+  }
+  for (const name of nodes) {
+    parts.push(textAt(laneOf(name), top, 'name', shortened(name, laneWidth / CHARACTER_WIDTH)));
+    parts.push(tag('path', { class: 'lane', d: `M${laneOf(name)} ${top + 12}V${bottom}` }));
+  }
   for (const { event, y, lines } of rows) {
     const { node, arrival, losses, targets, atMicros } = event;
     parts.push(textAt(MARGIN, y, 'small', `#${event.index}`));

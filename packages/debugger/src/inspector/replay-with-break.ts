@@ -30,14 +30,11 @@ interface FirstStop {
   readonly location: Debugger.Location;
 }
 
-/**
- * Replays the run and pauses at `breakAt`. Throws RangeError if that event is out of range or no code runs after it.
- */
+/** Replays the run and pauses at `breakAt`. Throws RangeError if no code runs at or after that event. */
 export function replayWithBreak({ target, breakAt, isUserCode, announce }: BreakOptions): BreakReport {
   // A debugger attached through Node's `--inspect` would pause in every preliminary replay below.
   if (inspector.url() !== undefined) inspector.close();
-  const { scenario, seed, savedViolation: _saved, ...timelineOptions } = target;
-  const timeline = new Timeline(scenario, seed, timelineOptions);
+  const timeline = new Timeline(target.scenario, target.seed, target);
   if (!Number.isInteger(breakAt) || breakAt < 1 || breakAt > timeline.totalEvents) {
     throw new RangeError(`invalid event ${breakAt}: expected an integer from 1 to ${timeline.totalEvents}`);
   }

@@ -1,15 +1,19 @@
 /** Handles `LineDebugger` requests. Each handler is a generator that yields wherever it needs the run paused. */
 import type { Focus } from '@barksim/sim-core';
 import { maskAt } from '../rendering/paths.ts';
-import type { Arrival, LineRequests, Position } from './line-protocol.ts';
+import type { Arrival, Position } from './line-protocol.ts';
 import { INTERPOLATION, LineBreakpoints } from './line-breakpoints.ts';
 import {
   LineError,
+  type BreakpointRequest,
   type Direction,
+  type Evaluation,
   type FrameId,
   type LineBreakpoint,
+  type LineFrame,
   type LineScope,
   type LineValue,
+  type LineVariable,
   type LogMessage,
   type StepKind,
 } from './line-types.ts';
@@ -21,10 +25,6 @@ import { lastNameIn, learnSecretsOfFrame, maskFor } from './variable-masks.ts';
 
 /** A request in progress. It yields the index of an executed statement, and resumes once the run is paused there. */
 export type Answer<Result> = Generator<number, Result, any>;
-
-type Answers = {
-  [Name in keyof LineRequests]: (...operands: Parameters<LineRequests[Name]>) => Answer<ReturnType<LineRequests[Name]>>;
-};
 
 /** Locates a value in a way that stays valid across replays. */
 interface Reference {
@@ -74,7 +74,7 @@ function explainNoLine(kind: StepKind, direction: Direction): string {
 }
 
 /* oxlint-disable require-yield -- every handler is a generator, even if it never pauses */
-export class LineAnswers implements Answers {
+export class LineAnswers {
   readonly #run: LoggedRun;
   readonly #stopLog: StopLog;
   readonly #breakpoints: LineBreakpoints;
@@ -96,8 +96,8 @@ export class LineAnswers implements Answers {
     return this.#breakpoints.check(file, { line: this.#breakpoints.bind(file, line) }).hits > 0;
   }
 
-  *setBreakpoints(...operands: Parameters<LineRequests['setBreakpoints']>): Answer<LineBreakpoint[]> {
-    return this.#breakpoints.set(...operands);
+  *setBreakpoints(file: string, requests: readonly BreakpointRequest[]): Answer<LineBreakpoint[]> {
+    return this.#breakpoints.set(file, requests);
   }
 
   *step({ event, stop }: Position, kind: StepKind, direction: Direction): Answer<Arrival> {
@@ -189,6 +189,7 @@ export class LineAnswers implements Answers {
     return yield* this.goToStop(end === 'first' ? first : next - 1);
   }
 
+  /** `place.file` must be an absolute path. */
   *goToFocus({ eventIndex, node, place }: Focus): Answer<Arrival> {
     const bound = place && { node, file: place.file, line: this.#breakpoints.bind(place.file, place.line) };
     const stop = bound ? this.#stopLog.findLine(eventIndex, bound) : this.#stopLog.findFirstOf(eventIndex, node);
@@ -201,7 +202,7 @@ export class LineAnswers implements Answers {
     return { ...NOTHING, reason: 'step', stop: this.#stopLog.describe(stop) };
   }
 
-  *stack(stop: number): Answer<ReturnType<LineRequests['stack']>> {
+  *stack(stop: number): Answer<LineFrame[]> {
     return this.#stopLog.stack(stop);
   }
 
@@ -213,7 +214,7 @@ export class LineAnswers implements Answers {
     }));
   }
 
-  *variables(id: number): Answer<ReturnType<LineRequests['variables']>> {
+  *variables(id: number): Answer<LineVariable[]> {
     const reference = this.#references[id - 1];
     if (reference === undefined) throw new LineError(`unknown reference ${id}`);
     const { frame, root, path } = reference;
@@ -230,7 +231,7 @@ export class LineAnswers implements Answers {
     }));
   }
 
-  *evaluate(expression: string, frame: FrameId): Answer<ReturnType<LineRequests['evaluate']>> {
+  *evaluate(expression: string, frame: FrameId): Answer<Evaluation> {
     const pause: Pause = yield frame.stop;
     const value = this.#evaluate(pause, frame, expression);
     learnSecretsOfFrame(pause, frame.depth);

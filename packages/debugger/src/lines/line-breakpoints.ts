@@ -3,6 +3,7 @@
  * while the run is paused.
  */
 import vm from 'node:vm';
+import { groupBy } from '@barksim/checkers/internal';
 import { didYouMean } from '@barksim/sim-core';
 import type { BreakpointRequest, LineBreakpoint } from './line-types.ts';
 import type { StopLog } from './stop-log.ts';
@@ -37,9 +38,8 @@ export class LineBreakpoints {
       return { ...bound, id, file, ...this.check(file, bound) };
     });
     this.#byFile.set(file, breakpoints);
-    this.#byLine = new Map();
-    for (const each of [...this.#byFile.values()].flat())
-      if (each.problem === undefined) this.#byLine.set(each.line, [...(this.#byLine.get(each.line) ?? []), each]);
+    const usable = [...this.#byFile.values()].flat().filter(({ problem }) => problem === undefined);
+    this.#byLine = groupBy(usable, ({ line }) => line);
     return breakpoints;
   }
 

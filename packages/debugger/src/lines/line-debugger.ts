@@ -14,14 +14,8 @@ import { basename } from 'node:path';
 import { MessageChannel, type MessagePort, type Worker } from 'node:worker_threads';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
 import type { DebugTarget } from '../target.ts';
-import {
-  SIGNAL,
-  type Arrival,
-  type LineReply,
-  type LineRequest,
-  type LineRequests,
-  type Position,
-} from './line-protocol.ts';
+import type { Answer, LineAnswers } from './line-answers.ts';
+import { SIGNAL, type Arrival, type LineReply, type LineRequest, type Position } from './line-protocol.ts';
 import {
   CanceledError,
   LineError,
@@ -249,10 +243,10 @@ export class LineDebugger {
     return moved;
   }
 
-  async #request<Name extends keyof LineRequests>(
+  async #request<Name extends keyof LineAnswers>(
     name: Name,
-    ...operands: Parameters<LineRequests[Name]>
-  ): Promise<ReturnType<LineRequests[Name]>> {
+    ...operands: Parameters<LineAnswers[Name]>
+  ): Promise<ReturnType<LineAnswers[Name]> extends Answer<infer Result> ? Result : never> {
     if (this.#failure !== undefined) throw this.#failure;
     const thread = (this.#thread ??= this.#start());
     const id = this.#send(thread, name, operands);
@@ -260,7 +254,7 @@ export class LineDebugger {
     return new Promise((resolve, reject) => this.#pending.set(id, { resolve, reject }));
   }
 
-  #send({ port }: Thread, name: LineRequest['name'], operands: readonly unknown[]): number {
+  #send({ port }: Thread, name: keyof LineAnswers | 'close', operands: readonly unknown[]): number {
     const id = Atomics.load(this.#signals, SIGNAL.sent) + 1;
     port.postMessage({ id, name, operands } satisfies LineRequest, []);
     Atomics.store(this.#signals, SIGNAL.sent, id);

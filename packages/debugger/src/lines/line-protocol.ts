@@ -1,20 +1,8 @@
 /** The messages between `LineDebugger` and its thread. */
 import type { MessagePort } from 'node:worker_threads';
-import type { Focus, ReportedViolation, TimelineOptions } from '@barksim/sim-core';
+import type { ReportedViolation, TimelineOptions } from '@barksim/sim-core';
 import type { LineStop } from '../cursor/debug-cursor.ts';
-import type {
-  BreakpointRequest,
-  Direction,
-  Evaluation,
-  FrameId,
-  LineBreakpoint,
-  LineFrame,
-  LineProgress,
-  LineScope,
-  LineVariable,
-  MoveResult,
-  StepKind,
-} from './line-types.ts';
+import type { LineProgress, MoveResult } from './line-types.ts';
 
 /** The debugger's position. `stop` is the index of an executed statement, or undefined at the end of the event. */
 export interface Position {
@@ -26,27 +14,11 @@ export interface Arrival extends MoveResult {
   readonly stop?: LineStop;
 }
 
-/** The requests that the thread handles. See the `LineDebugger` methods with the same names. */
-export interface LineRequests {
-  files(): string[];
-  reaches(file: string, line: number): boolean;
-  setBreakpoints(file: string, requests: readonly BreakpointRequest[]): LineBreakpoint[];
-  step(from: Position, kind: StepKind, direction: Direction): Arrival;
-  resume(from: Position, direction: Direction, limitEvent: number): Arrival;
-  goToEvent(event: number, end: 'first' | 'last'): Arrival;
-  /** `focus.place.file` must be an absolute path. */
-  goToFocus(focus: Focus): Arrival;
-  goToStop(stop: number): Arrival;
-  stack(stop: number): LineFrame[];
-  scopes(frame: FrameId): LineScope[];
-  variables(reference: number): LineVariable[];
-  evaluate(expression: string, frame: FrameId): Evaluation;
-}
-
 export interface LineRequest {
   /** A sequence number, starting at 1. */
   readonly id: number;
-  readonly name: keyof LineRequests | 'close';
+  /** The name of a `LineAnswers` method, or `close`. */
+  readonly name: string;
   readonly operands: readonly unknown[];
 }
 

@@ -5,7 +5,7 @@
 import type { Timeline } from '@barksim/sim-core';
 import type { World } from '@barksim/sim-core/internal';
 import { LineError } from './line-types.ts';
-import { Pause, Inspector } from './pause.ts';
+import { Pause, type Inspector } from './pause.ts';
 import { EVENTS_AT_ONCE } from './stop-logger.ts';
 import type { StopLog } from './stop-log.ts';
 import type { StopTracker } from './stop-tracker.ts';
@@ -17,80 +17,71 @@ export interface ReplayClient {
   onEvent(event: number, lastEvent: number): void;
 }
 
-export class Replayer {
-  readonly #timeline: Timeline;
-  readonly #stopLog: StopLog;
-  readonly #tracker: StopTracker;
-  readonly #inspector = new Inspector();
+interface Replay {
+  readonly timeline: Timeline;
+  readonly stopLog: StopLog;
+  readonly tracker: StopTracker;
+  readonly inspector: Inspector;
+}
 
-  constructor(timeline: Timeline, stopLog: StopLog, tracker: StopTracker) {
-    this.#timeline = timeline;
-    this.#stopLog = stopLog;
-    this.#tracker = tracker;
-  }
-
-  /**
-   * Replays the run, pausing at statement `first` and then wherever `client` asks. Returns when the client is done or
-   * needs a new replay, for example to go back to an earlier statement.
-   */
-  execute(first: number, client: ReplayClient): void {
-    const timeline = this.#timeline;
-    const stopLog = this.#stopLog;
-    const tracker = this.#tracker;
-    const eventOf = (stop: number): number => stopLog.eventOf(stop);
-    let wanted: number | undefined = first;
-    let world: World | undefined;
-    let event = -1;
-    let stop = 0;
-    let failure: unknown;
-    const onStop = ({ eventCount }: World, line: number): void => {
-      if (eventCount !== event) {
-        event = eventCount;
-        stop = stopLog.startOf(eventCount);
-      }
-      if (stop++ !== wanted || line !== stopLog.lines.at(wanted)) return;
-      const here = wanted;
-      tracker.isFrozen = true;
-      try {
-        this.#inspector.pause((frames) => {
-          const pause = new Pause(this.#inspector, world!, here, frames);
-          wanted = client.onPause(pause);
-          if (wanted === undefined) return;
-          const isFar = timeline.checkpointBefore(eventOf(wanted)) > event;
-          if (pause.isSpoiled || wanted < here || isFar) wanted = undefined;
-        });
-      } catch (error) {
-        // Rethrow it later, so that the program being debugged can't catch it.
-        failure = error;
-        wanted = undefined;
-      }
-      tracker.isFrozen = false;
-    };
-    const listenTo = (created: World): void => {
-      world = created;
-      tracker.listener = { world, onStop: (_call, line) => onStop(created, line) };
-    };
-    try {
-      if (eventOf(first) > 0) listenTo(timeline.worldAt(timeline.hasCheckpoints ? eventOf(first) - 1 : 0));
-      world ??= timeline.worldAt(0, (created) => {
-        listenTo(created);
-        return () => {};
-      });
-      while (wanted !== undefined && world.eventCount < eventOf(wanted)) {
-        client.onEvent(world.eventCount, eventOf(wanted));
-        timeline.advance(world, Math.min(world.eventCount + EVENTS_AT_ONCE, eventOf(wanted)));
-      }
-      if (failure !== undefined) throw failure;
-      if (wanted === undefined) return;
-      throw new LineError(`event ${eventOf(wanted)} ran different lines on replay: check the run with --verify`);
-    } catch (error) {
-      // Ignore errors in an abandoned replay, because an expression's side effects can make it diverge.
-      if (wanted === undefined && failure === undefined) return;
-      throw error;
-    } finally {
-      tracker.listener = undefined;
-      tracker.current = undefined;
-      world?.dispose();
+/**
+ * Replays the run, pausing at statement `first` and then wherever `client` asks. Returns when the client is done or
+ * needs a new replay, for example to go back to an earlier statement.
+ */
+export function replayTo({ timeline, stopLog, tracker, inspector }: Replay, first: number, client: ReplayClient): void {
+  const eventOf = (stop: number): number => stopLog.eventOf(stop);
+  let wanted: number | undefined = first;
+  let world: World | undefined;
+  let event = -1;
+  let stop = 0;
+  let failure: unknown;
+  const onStop = ({ eventCount }: World, line: number): void => {
+    if (eventCount !== event) {
+      event = eventCount;
+      stop = stopLog.startOf(eventCount);
     }
+    if (stop++ !== wanted || line !== stopLog.lines.at(wanted)) return;
+    const here = wanted;
+    tracker.isFrozen = true;
+    try {
+      inspector.pause((frames) => {
+        const pause = new Pause(inspector, world!, here, frames);
+        wanted = client.onPause(pause);
+        if (wanted === undefined) return;
+        const isFar = timeline.checkpointBefore(eventOf(wanted)) > event;
+        if (pause.isSpoiled || wanted < here || isFar) wanted = undefined;
+      });
+    } catch (error) {
+      // Rethrow it later, so that the program being debugged can't catch it.
+      failure = error;
+      wanted = undefined;
+    }
+    tracker.isFrozen = false;
+  };
+  const listenTo = (created: World): void => {
+    world = created;
+    tracker.listener = { world, onStop: (_call, line) => onStop(created, line) };
+  };
+  try {
+    if (eventOf(first) > 0) listenTo(timeline.worldAt(timeline.hasCheckpoints ? eventOf(first) - 1 : 0));
+    world ??= timeline.worldAt(0, (created) => {
+      listenTo(created);
+      return () => {};
+    });
+    while (wanted !== undefined && world.eventCount < eventOf(wanted)) {
+      client.onEvent(world.eventCount, eventOf(wanted));
+      timeline.advance(world, Math.min(world.eventCount + EVENTS_AT_ONCE, eventOf(wanted)));
+    }
+    if (failure !== undefined) throw failure;
+    if (wanted === undefined) return;
+    throw new LineError(`event ${eventOf(wanted)} ran different lines on replay: check the run with --verify`);
+  } catch (error) {
+    // Ignore errors in an abandoned replay, because an expression's side effects can make it diverge.
+    if (wanted === undefined && failure === undefined) return;
+    throw error;
+  } finally {
+    tracker.listener = undefined;
+    tracker.current = undefined;
+    world?.dispose();
   }
 }

@@ -12,9 +12,9 @@ import {
   type TracingData,
 } from './line-protocol.ts';
 import { CanceledError, LineError, type LineProgress } from './line-types.ts';
-import type { Pause } from './pause.ts';
-import { logStops } from './stop-logger.ts';
-import { Replayer, type ReplayClient } from './replayer.ts';
+import { Inspector, type Pause } from './pause.ts';
+import { StopLogger } from './stop-logger.ts';
+import { replayTo, type ReplayClient } from './replayer.ts';
 import type { StopTracker } from './stop-tracker.ts';
 
 // Keep the originals, because a run patches these functions.
@@ -68,16 +68,17 @@ class LineServer implements ReplayClient {
       throw new Error('the replay differs from the original run. If you changed a file, restart the debugger');
     const lastEvent = timeline.totalEvents;
     // Canceling a request doesn't interrupt indexing, because the next request needs the index too.
-    const stopLog = logStops(timeline, tracker, (event) => this.report({ phase: 'indexing', event, lastEvent }));
+    const onEvent = (event: number): void => this.report({ phase: 'indexing', event, lastEvent });
+    const stopLog = new StopLogger(tracker).run(timeline, onEvent);
     const world = timeline.worldAt(0);
     const nodes = world.nodes.map(({ name }) => name);
     const isIsolated = world.nodes.every(({ nodeKind }) => !nodeKind.canCheckpoint);
     world.dispose();
     this.#answers = new LineAnswers({ stopLog, tracker, nodes, isIsolated });
-    const replayer = new Replayer(timeline, stopLog, tracker);
+    const run = { timeline, stopLog, tracker, inspector: new Inspector() };
     for (let wanted = this.#work(); wanted !== undefined; wanted = this.#work()) {
       try {
-        replayer.execute(wanted, this);
+        replayTo(run, wanted, this);
       } catch (error) {
         this.#fail(error);
       }
@@ -105,7 +106,7 @@ class LineServer implements ReplayClient {
       const request = (this.#request ??= this.#receive());
       if (request.name === 'close') return undefined;
       if (this.#answer === undefined) {
-        this.#answer = (this.#answers[request.name] as Function).apply(this.#answers, request.operands);
+        this.#answer = Reflect.apply(this.#answers[request.name as keyof LineAnswers], this.#answers, request.operands);
         this.#continue(undefined);
       } else if (pause !== undefined && this.#wanted === pause.stop && !pause.isSpoiled) this.#continue(pause);
       else return this.#wanted;

@@ -23,12 +23,7 @@ interface Origin {
   readonly link: 'callback' | 'message' | 'relay' | 'request';
 }
 
-/** Records every statement that the run executes. `onEvent` reports progress, and can throw to cancel. */
-export function logStops(timeline: Timeline, tracker: StopTracker, onEvent: (event: number) => void): StopLog {
-  return new StopLogger(tracker).run(timeline, onEvent);
-}
-
-class StopLogger {
+export class StopLogger {
   readonly #stopLog = new StopLog();
   readonly #tracker: StopTracker;
   readonly #functionIds = new Map<string, number>();
@@ -46,6 +41,7 @@ class StopLogger {
     this.#tracker = tracker;
   }
 
+  /** Records every statement that the run executes. `onEvent` reports progress. */
   run(timeline: Timeline, onEvent: (event: number) => void): StopLog {
     const hook = createHook({
       init: (_id, type, _trigger, resource) => {

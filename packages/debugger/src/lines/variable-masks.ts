@@ -27,10 +27,6 @@ export function maskFor(secrets: World['secrets'], code: string): MaskText {
 
 /** Returns the last name in an expression, such as `apiKey` in `state.apiKey[at]` or `settings.get('apiKey')`. */
 export function lastNameIn(code: string): string {
-  return (
-    code
-      .replaceAll(/\[\w+\]/g, '')
-      .match(/[\w-]+/g)
-      ?.at(-1) ?? ''
-  );
+  const names = code.replaceAll(/\[\w+\]/g, '').match(/[\w-]+/g);
+  return names?.at(-1) ?? '';
 }

@@ -25,6 +25,11 @@ export function findMainCall(activity: RunActivity, event: number): RunCall | un
   return (starting.find(({ call }) => call.file === undefined) ?? starting[0] ?? steps[0])?.call;
 }
 
+/** Returns the call that an event is about, or else the last call that started before it. */
+export function findCurrentCall(activity: RunActivity, event: number): RunCall | undefined {
+  return findMainCall(activity, event) ?? activity.calls.findLast(({ start }) => start.eventIndex <= event);
+}
+
 /** Returns the calls that contain all `words`, ignoring case. With no words, returns all except file operations. */
 export function searchCalls({ calls }: RunActivity, words: readonly string[]): RunCall[] {
   if (words.length === 0) return calls.filter(({ file }) => file === undefined);

@@ -1,5 +1,5 @@
 /** Keeps a bug in a narrator, the protocol's code for describing events, from breaking a text or HTML report. */
-import type { Narrator, Sentence } from '@barksim/sim-core';
+import { textAt, type Narrator, type Sentence } from '@barksim/sim-core';
 import { describeValue } from '../rendering/short-values.ts';
 import { placeOfException } from './event-focus.ts';
 
@@ -40,7 +40,7 @@ export function guardNarrator(narrator: Narrator, node: string, problems: Map<st
       if (result === undefined || isValid(result)) return result;
       report(() => `returns ${describeValue(result)}`);
     } catch (error) {
-      report(() => describeThrow(error));
+      report(() => textAt(`throws ${String(error)}`, placeOfException(error)));
     }
     return undefined;
   }
@@ -50,9 +50,4 @@ export function guardNarrator(narrator: Narrator, node: string, problems: Map<st
 
 function isSentence(sentence: Partial<Sentence> | undefined): boolean {
   return typeof sentence?.text === 'string' && typeof sentence.importance === 'number';
-}
-
-function describeThrow(error: unknown): string {
-  const place = placeOfException(error);
-  return `throws ${String(error)}${place === undefined ? '' : ` (${place.file}:${place.line})`}`;
 }

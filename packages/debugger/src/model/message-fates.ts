@@ -1,4 +1,5 @@
 /** Tracks each message from the handler that sent it until it is delivered or lost. */
+import { addToGroup } from '@barksim/checkers/internal';
 import type { EventLines, TimelineEvent, TraceLine } from '@barksim/sim-core';
 
 /** One transmission of a message. Sending the same object twice creates two of these. */
@@ -68,7 +69,7 @@ export class MessageFates {
     const sent = { order: this.#sentCount, line, senderIndex, arrivals: [], drop: undefined, arrivalsDue };
     link.awaitingSync.delete(message);
     link.sent.set(message, sent);
-    listIn(this.#sent, senderIndex).push(sent);
+    addToGroup(this.#sent, senderIndex, sent);
   }
 
   #noteDrop(line: TraceLine): void {
@@ -76,7 +77,7 @@ export class MessageFates {
     if (sent === undefined) return;
     sent.drop = line;
     this.#losses.set(sent.line.i, (this.#losses.get(sent.line.i) ?? new Set()).add(sent));
-    listIn(this.#ends, line.to!).push({ index: line.i, sent });
+    addToGroup(this.#ends, line.to!, { index: line.i, sent });
   }
 
   #noteArrival(header: TraceLine): void {
@@ -88,7 +89,7 @@ export class MessageFates {
     else if (sent.order < link.latestArrival) oddity = 'late';
     this.#arrivals.set(header.i, { sent, remark: oddity && `${oddity}, sent at #${sent.senderIndex}` });
     sent.arrivals.push(header.i);
-    listIn(this.#ends, header.node!).push({ index: header.i, sent });
+    addToGroup(this.#ends, header.node!, { index: header.i, sent });
     sent.arrivalsDue = Math.max(0, sent.arrivalsDue - 1);
     link.latestArrival = Math.max(link.latestArrival, sent.order);
   }
@@ -124,10 +125,4 @@ export class MessageFates {
   describeArrival(eventIndex: number): string {
     return this.#arrivals.get(eventIndex)?.remark ?? '';
   }
-}
-
-/** Returns the list stored under `key`, creating it if necessary. */
-export function listIn<Key, Item>(lists: Map<Key, Item[]>, key: Key): Item[] {
-  if (!lists.has(key)) lists.set(key, []);
-  return lists.get(key)!;
 }

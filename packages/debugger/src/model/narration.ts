@@ -2,11 +2,10 @@
 import type { TraceLine } from '@barksim/sim-core';
 import { describeCall, type CallSentence } from './call-sentences.ts';
 import { toRunEvent, withLosses } from './describe-event.ts';
-import { gistOfSent, gistOfText, predicateOf } from './gist.ts';
 import { MessageFates } from './message-fates.ts';
-import { PlainNarrator, type PlainSentence } from './plain-narrator.ts';
+import { kindOfText, PlainNarrator, type PlainSentence } from './plain-narrator.ts';
 import type { Ending, NodeChange, ReplayedEvent, ReplayedRun } from './replayed-events.ts';
-import { groupByEvent, type NodeSentence, type PlacedSentence, type TracedEvent } from './run-event.ts';
+import { groupByEvent, predicateOf, type NodeSentence, type PlacedSentence, type TracedEvent } from './run-event.ts';
 import type { RunModel } from './run-model.ts';
 import type { RunNodes } from './run-nodes.ts';
 import { differencesOf, ownState, StateFields } from './state-fields.ts';
@@ -98,7 +97,6 @@ export class Narration {
     const clockMicrosOf = (name: string): number | undefined => event.clocksMicros[nodes.names.indexOf(name)];
     const losses = this.fates.lostIn(eventIndex).filter((line) => !nodes.isRoutine(line));
     const { mask } = this.ending;
-    const masked = (said: PlainSentence): PlainSentence => ({ ...said, text: mask(said.text), gist: mask(said.gist) });
     return event.changes.flatMap((change) => {
       const { node } = change;
       this.#states.set(node, change.after);
@@ -108,27 +106,27 @@ export class Narration {
       const lines = hidesLog ? event.lines.filter((line) => factOf(line, 'placed-note') === undefined) : event.lines;
       const sentences: PlainSentence[] = [
         ...(nodes.narratorOf(node).event?.(narrated) ?? []).map((sentence) => ({
-          // This is only a fallback, because the narrators for built-in node kinds provide their own gist.
-          gist: gistOfText('narrator', predicateOf({ node, text: sentence.text })),
           ...sentence,
+          kind: kindOfText('narrator', predicateOf({ node, text: sentence.text })),
           isNarrated: !change.hasBooted,
         })),
         ...(this.#calls.get(eventIndex) ?? []).filter((sentence) => sentence.node === node),
         ...this.#plain.get(node)!.event({ ...narrated, lines }),
-      ].map(masked);
+      ].map((sentence) => mask(sentence));
       sentences.push(...this.#narrateExposed(event, change));
       if (sentences.length === 0 && this.#isUnnarrated(node)) {
         const sent = lines.filter(({ kind, from, to }) => kind === 'send' && from === node && to !== node);
         sentences.push(...this.#narrateHandling({ change, header: event.header, sent }));
       }
       const lost = nodes.listSent(node, losses);
-      const lostGist = gistOfSent(nodes, node, losses);
       // A message that waited for a sync is sent in an event that has no other description. If the message is lost,
       // report that only once, even if the node also restarts in this event.
       const isLastChange = change === event.changes.findLast((each) => each.node === node);
       const showsOnlyLoss = lost !== '' && sentences.length === 0 && isLastChange;
       if (showsOnlyLoss)
-        sentences.push(masked({ text: `${node} sends ${lost}`, gist: lostGist, importance: 1, isPlain: true }));
+        sentences.push(
+          mask({ text: `${node} sends ${lost}`, kind: kindOfText('send', lost, 1), importance: 1, isPlain: true }),
+        );
       // Arrival order doesn't matter to a process, because it always reads a stream's segments in order.
       const arrival = nodes.narratorOf(node).piece === undefined ? this.fates.describeArrival(eventIndex) : '';
       const loss = showsOnlyLoss ? 'lost' : `lost in transit: ${lost}`;
@@ -139,8 +137,7 @@ export class Narration {
           atMicros,
           node,
           ...(remarks.length > 0 && place === 0 && { remarks }),
-          ...(lost !== '' && place === 0 && { loss, lost: lostGist }),
-          ...(arrival !== '' && place === 0 && { arrival }),
+          ...(lost !== '' && place === 0 && { loss }),
         }),
       );
     });
@@ -152,7 +149,7 @@ export class Narration {
 
   #narrateHandling(handling: Handling): PlainSentence[] {
     const { change, header, sent = [] } = handling;
-    const { node, hasBooted } = change;
+    const { hasBooted } = change;
     const hasChanged = this.texts.shownDifferences(change).length > 0;
     if (!hasBooted && !hasChanged && sent.length === 0) return [];
     let text: string | undefined;
@@ -162,16 +159,11 @@ export class Narration {
     const importance = hasBooted ? 3 : importanceOfChange;
     // Build the text lazily, because a story shows only a few of the thousands of sentences.
     const sentence = {
+      kind,
       importance,
       isPlain: true,
       get text() {
         return describe();
-      },
-      gist: {
-        kind,
-        get texts() {
-          return [predicateOf({ node, text: describe() })];
-        },
       },
     } as const;
     return [sentence];
@@ -215,13 +207,14 @@ export class Narration {
   }
 
   /** Describes a node after the last event. Returns an empty string if there is nothing to say. */
-  describeNode(name: string, wanted: readonly string[]): string {
+  describeNode(name: string, wanted: readonly string[], isChecked: (field: unknown) => boolean): string {
     const whole = this.ending.states.get(name);
     const state = this.#exposed.has(name) ? this.ending.mask(whole) : whole;
     const narrated = this.#nodes.narratorOf(name).node?.(state, this.#nodes.names);
     const listsFields = this.#isUnnarrated(name) || ownState(state) !== state;
     return this.ending.mask(
-      narrated ?? (listsFields ? this.texts.describeState(name, state, wanted) : this.#plain.get(name)!.node()),
+      narrated ??
+        (listsFields ? this.texts.describeState(name, state, wanted, isChecked) : this.#plain.get(name)!.node()),
     );
   }
 }

@@ -1,4 +1,5 @@
 /** Works out how the network is partitioned from the links that faults have cut or blocked. */
+import { addToGroup } from '@barksim/checkers/internal';
 import { faultStatuses, type World } from '@barksim/sim-core/internal';
 import type { RunNodes } from './run-nodes.ts';
 
@@ -26,8 +27,7 @@ export function findSplit(world: World, nodes: RunNodes): NetworkSplit {
   const byLinks = new Map<string, number[]>();
   for (const node of ids) {
     const links = [ids.filter((other) => isCut(node, other)), ids.filter((other) => isCut(other, node))];
-    const key = JSON.stringify(links);
-    if (links.flat().length > 0) byLinks.set(key, [...(byLinks.get(key) ?? []), node]);
+    if (links.flat().length > 0) addToGroup(byLinks, JSON.stringify(links), node);
   }
   const sides = [...byLinks.values()];
   const cuts = sides.flatMap(([one], from) =>

@@ -1,21 +1,20 @@
 /** Describes what a node does without knowing its protocol: its log output, client operations and retries. */
 import {
   formatMicros,
-  type Gist,
   type Micros,
   type NarratedEvent,
   type Narrator,
   type OperationId,
-  type SentenceWithGist,
+  type Sentence,
   type TraceLine,
 } from '@barksim/sim-core';
-import type { SessionFact } from '@barksim/wire';
 import { callFaultInWords } from './describe-event.ts';
-import { gistOfCallFault, gistOfText } from './gist.ts';
 import { describeOperand, describeOperation } from '../rendering/short-texts.ts';
-import { factOf, firstLineOf, sessionFactOf, type OperationStep } from './trace-facts.ts';
+import { factOf, firstLineOf, type OperationStep } from './trace-facts.ts';
 
-export interface PlainSentence extends SentenceWithGist {
+export interface PlainSentence extends Sentence {
+  /** A category that similar sentences share, such as `handle vote`. Calls and faults don't have one. */
+  readonly kind?: string;
   /** Whether the sentence comes from a `Narrator` that the scenario supplies. Always false for a node's boot. */
   readonly isNarrated?: boolean;
   readonly isFault?: boolean;
@@ -54,7 +53,7 @@ export class PlainNarrator implements Narrator {
     // With several operations in progress, we can't tell which one is being retried.
     if (this.#hasRepeated(lines) && header.kind === 'timer' && this.#open.size === 1) {
       const name = this.#describe(oldest!.operation);
-      sentences.push({ text: `${node} repeats ${name}`, gist: gistOfStep('repeat', name), importance: 2 });
+      sentences.push({ text: `${node} repeats ${name}`, kind: kindOfText('repeat', name, 1), importance: 2 });
     }
     return sentences;
   }
@@ -63,7 +62,7 @@ export class PlainNarrator implements Narrator {
     this.#open.set(id, { operation, startedAtMicros: atMicros });
     this.#requests.clear();
     const name = this.#describe(operation);
-    return { text: `${node} starts ${name}`, gist: gistOfStep('start', name), importance: 2, startOf: id };
+    return { text: `${node} starts ${name}`, kind: kindOfText('start', name, 1), importance: 2, startOf: id };
   }
 
   /** Describes a completed operation in the same format as the checkers: `c1: get key "x" -> 3`. */
@@ -75,7 +74,7 @@ export class PlainNarrator implements Narrator {
     const isEmptyWriteResult = isWrite && (result ?? null) === null;
     const outcome = type !== 'ok' || isEmptyWriteResult ? type : this.#describeResult(result);
     const name = this.#describe(operation);
-    return [{ text: `${node}: ${name} -> ${outcome}`, gist: gistOfText('end', name, outcome), importance: 2 }];
+    return [{ text: `${node}: ${name} -> ${outcome}`, kind: kindOfText('end', name), importance: 2 }];
   }
 
   /** Whether a message was sent again during an operation. */
@@ -99,28 +98,15 @@ interface OpenOperation {
   readonly startedAtMicros: Micros;
 }
 
-/** Summarizes an operation so that all calls to one function, such as `get`, count as the same kind. */
-function gistOfStep(step: 'start' | 'repeat', operation: string): Gist {
-  return { kind: `${step} ${operation.split(' ', 1)}`, texts: [operation] };
+/** Categorizes free-form text by its `source` and its first few words, such as `commits entry`. */
+export function kindOfText(source: string, text: string, wordCount = 2): string {
+  return [source, ...text.trim().split(/ |\b\(/, wordCount)].join(' ');
 }
 
 function describeNote(node: string, note: TraceLine): PlainSentence {
   const fault = factOf(note, 'call-fault');
-  if (fault !== undefined)
-    return { text: callFaultInWords(node, fault), gist: gistOfCallFault(node, fault), importance: 2, isFault: true };
-  const step = sessionFactOf(note);
+  if (fault !== undefined) return { text: callFaultInWords(node, fault), importance: 2, isFault: true };
   const words = firstLineOf(String(note.data));
-  const placed = factOf(note, 'placed-note');
-  const gist = step ? gistOfSession(step) : { ...gistOfText('note', placed?.text ?? words), detail: placed?.place };
-  return { text: `${node}: ${words}`, gist, importance: 2, isNote: true };
-}
-
-function gistOfSession(step: SessionFact): Gist {
-  const sessions = [step.session, ...('holders' in step ? step.holders : [])];
-  const sql = 'batch' in step ? (step.batch?.sql ?? '') : '';
-  let result = '';
-  if (step.type === 'statement') result = step.result;
-  if (step.type === 'session-end') result = step.error ?? '';
-  const kind = `${step.type} ${step.session.client} ${sql.split(' ', 1)}`;
-  return { kind, nodes: sessions.map(({ client }) => client), texts: [sql, result] };
+  const kind = kindOfText('note', factOf(note, 'placed-note')?.text ?? words);
+  return { text: `${node}: ${words}`, kind, importance: 2, isNote: true };
 }

@@ -1,5 +1,6 @@
 /** The event model shared by all front ends: stories, the terminal, the HTML viewer, editors and exports. */
-import type { EventLines, Gist, Micros, SourcePlace, StoryLine } from '@barksim/sim-core';
+import { groupBy } from '@barksim/checkers/internal';
+import type { EventLines, Micros, SourcePlace, StoryLine } from '@barksim/sim-core';
 import type { PlainSentence } from './plain-narrator.ts';
 
 /** One event. It is plain JSON, because it reaches the HTML viewer through a worker or a file. */
@@ -70,10 +71,11 @@ export interface PlacedSentence extends EventSentence, StoryLine {}
 /** A sentence that describes what one node did in an event. */
 export interface NodeSentence extends PlacedSentence, PlainSentence {
   readonly node: string;
-  /** A structured summary of the messages that `loss` reports as lost. */
-  readonly lost?: Gist;
-  /** Text such as `late, sent at #12` for a reordered or duplicated message. Also included in `remarks`. */
-  readonly arrival?: string;
+}
+
+/** Returns the sentence without its leading node name. */
+export function predicateOf({ node = '', text }: EventSentence): string {
+  return text.startsWith(node) ? text.slice(node.length) : text;
 }
 
 export function withRemark<Sentence extends EventSentence>(sentence: Sentence, remark: string): Sentence {
@@ -115,7 +117,5 @@ export function nodesIn(
 export function groupByEvent<Item extends { readonly eventIndex: number }>(
   items: readonly Item[],
 ): Map<number, Item[]> {
-  const groups = new Map<number, Item[]>();
-  for (const item of items) groups.set(item.eventIndex, [...(groups.get(item.eventIndex) ?? []), item]);
-  return groups;
+  return groupBy(items, ({ eventIndex }) => eventIndex);
 }

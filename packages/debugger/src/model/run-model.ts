@@ -82,12 +82,8 @@ export interface StoryFailure extends Pick<Failure, 'seed' | 'plan' | 'violation
  * final check failed, the replay continues so that it includes the check's retries.
  */
 export function timelineOfFailure(scenario: Scenario, failure: StoryFailure, listener?: ActivityListener): Timeline {
-  const {
-    seed,
-    plan,
-    options: { bug, untilMicros },
-    violation,
-  } = failure;
+  const { seed, plan, violation } = failure;
+  const { bug, untilMicros } = failure.options;
   const hasLaterTries = violation.property === 'finalCheck';
   return new Timeline(scenario, seed, {
     plan,

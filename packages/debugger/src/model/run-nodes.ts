@@ -1,4 +1,5 @@
 /** Gives access to a run's nodes and their narrators, and describes their messages. */
+import { groupBy } from '@barksim/checkers/internal';
 import {
   findFaultDefinition,
   nodeKindOf,
@@ -81,12 +82,8 @@ export class RunNodes {
     const text = line.type === 'udp' && name === line.type && this.inspectorOf(from).contentOf?.(data as Typed);
     if (typeof text !== 'string') return name;
     const parts = text.match(READABLE) ?? [];
-    return 2 * parts.join('').length > text.length
-      ? parts
-          .slice(0, MAX_PARTS)
-          .map((part) => describeText(part))
-          .join(' ')
-      : name;
+    if (2 * parts.join('').length <= text.length) return name;
+    return parts.slice(0, MAX_PARTS).map(describeText).join(' ');
   }
 
   /** Lists the messages that a node sent in `lines`, such as `vote to n1, n2; entry 3 to n1`. Can be empty. */
@@ -108,12 +105,8 @@ export class RunNodes {
 
 /** Lists messages with their receivers, such as `vote to n1, n2; entry 3 to n1`. */
 export function listMessages(sent: readonly TraceLine[], nameMessage: (line: TraceLine) => string): string {
-  const receivers = new Map<string, Set<string>>();
-  for (const line of sent) {
-    const name = nameMessage(line);
-    receivers.set(name, (receivers.get(name) ?? new Set()).add(line.to!));
-  }
-  return [...receivers].map(([name, nodes]) => `${name} to ${[...nodes].join(', ')}`).join('; ');
+  const receiversOf = (lines: readonly TraceLine[]): string => [...new Set(lines.map(({ to }) => to))].join(', ');
+  return [...groupBy(sent, nameMessage)].map(([name, lines]) => `${name} to ${receiversOf(lines)}`).join('; ');
 }
 
 /** Returns a function that describes a failed run's messages and timers, using the node's own `describe` hook. */

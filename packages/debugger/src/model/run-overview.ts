@@ -13,7 +13,6 @@ import {
 import { CauseFinder, faultStatuses, type World } from '@barksim/sim-core/internal';
 import { START, toRunEvent, toRunMessage, withLosses } from './describe-event.ts';
 import { MessageFates } from './message-fates.ts';
-import type { Narration } from './narration.ts';
 import { findSplit, type NetworkSplit } from './partitions.ts';
 import { clockMicrosOf } from './replayed-events.ts';
 import type { RunActivity } from './run-activity.ts';
@@ -57,7 +56,7 @@ export interface RunOverview {
 }
 
 export interface OverviewEvent extends RunEvent {
-  /** What the failure report says about this event. Missing if the report doesn't mention it. */
+  /** The failure report's sentences about this event. Missing if the report doesn't mention it. */
   readonly story?: readonly EventSentence[];
 }
 
@@ -129,7 +128,9 @@ export function buildOverview(
   const story = getStory();
   const fates = new MessageFates();
   const operations = followOperations(model);
-  const narration = narrateEnd(model, story === undefined ? MAX_NARRATED.withoutStory : MAX_NARRATED.withStory);
+  const narratedCount = story === undefined ? MAX_NARRATED.withoutStory : MAX_NARRATED.withStory;
+  // A replay that records states can diverge. The overview still works without the narration.
+  const narration = orNull(() => model.narrate(timeline.totalEvents - narratedCount, timeline.totalEvents));
   const sentences = narration?.sentences ?? [];
   const narrated = groupByEvent(sentences);
   const chosen = groupByEvent(story ?? chooseTurningPoints(sentences));
@@ -166,7 +167,7 @@ export function buildOverview(
     endMicros: timeline.endMicros,
   };
   const hasNarratedGrid = [...run.replicas, ...run.holdings].some(({ length }) => length > 0);
-  return { run, fields: hasNarratedGrid ? undefined : narration && RunFields.of(model, narration, run) };
+  return { run, fields: hasNarratedGrid || narration === null ? undefined : RunFields.of(model, narration, run) };
 }
 
 function listStoryNodes(
@@ -289,15 +290,5 @@ function orNull<Value>(read: () => Value | undefined): Value | null {
     return read() ?? null;
   } catch {
     return null;
-  }
-}
-
-function narrateEnd(model: RunModel, count: number): Narration | undefined {
-  const { totalEvents } = model.timeline;
-  try {
-    return model.narrate(totalEvents - count, totalEvents);
-  } catch {
-    // A replay that records states can diverge. The overview still works without the narration.
-    return undefined;
   }
 }

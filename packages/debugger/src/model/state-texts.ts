@@ -1,5 +1,5 @@
 /** Generic descriptions of what a handler did and of a node's state, for protocols that don't provide their own. */
-import type { TraceLine } from '@barksim/sim-core';
+import { counted, type TraceLine } from '@barksim/sim-core';
 import type { StatePath } from '@barksim/sim-core/internal';
 import { formatPath, formatShortPath, maskAt } from '../rendering/paths.ts';
 import {
@@ -81,9 +81,14 @@ export class StateTexts {
   /**
    * Lists as many fields as fit: primitives first, then logs, other collections and constants. For a process, the
    * fields are the values that it exposes to checks. These get more room, and the part that contains a `wanted` word is
-   * always kept.
+   * always kept. A field that only seems to track time is omitted, unless the failed check read it.
    */
-  describeState(node: string, state: unknown, wanted: readonly string[] = []): string {
+  describeState(
+    node: string,
+    state: unknown,
+    wanted: readonly string[],
+    isChecked?: (field: unknown) => boolean,
+  ): string {
     const isExposed = ownState(state) !== state;
     const options = isExposed ? { width: STATE_WIDTH, wanted } : {};
     const parts = partsOf(ownState(state));
@@ -92,7 +97,7 @@ export class StateTexts {
       .flatMap(([name, value]) => {
         const path = [name as string];
         const kind = this.#fields.at(node, path)?.kind;
-        if (value === undefined || (kind === 'tick' && !isExposed)) return [];
+        if (value === undefined || (kind === 'tick' && !isExposed && !isChecked?.(name))) return [];
         let rank = 0;
         if (kind === 'constant') rank = 3;
         else if (kind === 'log') rank = 1;
@@ -179,7 +184,7 @@ export class StateTexts {
       if (needed.includes(each) || earlier.length + text.length <= CHANGES_WIDTH) texts.set(each, text);
     }
     const leftOut = all.length - texts.size;
-    const more = leftOut === 0 ? [] : [`${leftOut} more ${leftOut === 1 ? 'change' : 'changes'}`];
+    const more = leftOut === 0 ? [] : [counted(leftOut, 'more change')];
     return [...all.flatMap((each) => texts.get(each) ?? []), ...more].join(', ');
   }
 

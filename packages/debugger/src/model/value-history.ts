@@ -1,6 +1,6 @@
 /** Finds the event that last changed a value in a node's memory or on its disk. */
+import { addToGroup } from '@barksim/checkers/internal';
 import { groupByWriter, lookUp, type StatePath, type StateWrite } from '@barksim/sim-core/internal';
-import { listIn } from './message-fates.ts';
 import type { NodeChange, ReplayedEvent } from './replayed-events.ts';
 import { isSameValue, isWorthShowing } from '../rendering/short-texts.ts';
 
@@ -20,7 +20,7 @@ export class ValueHistory {
         if (!this.#states.has(change.node)) this.#states.set(change.node, { changes: [], parts: new Map() });
         if (change.before !== change.after) this.#states.get(change.node)!.changes.push({ ...change, index });
       }
-      for (const name of accesses?.diskWrites ?? []) listIn(this.#diskWrites, name).push(index);
+      for (const name of accesses?.diskWrites ?? []) addToGroup(this.#diskWrites, name, index);
     }
   }
 

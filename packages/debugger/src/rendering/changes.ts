@@ -20,25 +20,18 @@ export interface ChangeLine {
 const VALUE_WIDTH = 80;
 
 export function describeChange(change: StateChange, mask: Mask, ids?: ValueOptions['ids']): ChangeLine[] {
-  return change.patches.flatMap((patch) => {
-    const steps = patch.path.map((step) => (typeof step === 'string' ? toKey(step) : step));
-    const show = (value: unknown): string =>
-      ids?.nameOfValue(steps, value) ?? inOneLine(maskAt(mask, patch.path, value), VALUE_WIDTH);
-    const parent = lookUp(change.before, patch.path.slice(0, -1));
+  return change.patches.map(({ op, path, value }) => {
+    const steps = path.map((step) => (typeof step === 'string' ? toKey(step) : step));
+    const show = (shown: unknown): string =>
+      ids?.nameOfValue(steps, shown) ?? inOneLine(maskAt(mask, path, shown), VALUE_WIDTH);
+    const after = op === 'remove' ? undefined : show(value);
+    const parent = lookUp(change.before, path.slice(0, -1));
+    // A Set's members have no path of their own.
     if (parent.found && parent.value instanceof Set)
-      return [setChange(patch.path.slice(0, -1), patch.op, show(patch.value))];
-    if (parent.found && Array.isArray(parent.value) && patch.path.at(-1) === 'length') {
-      const path = patch.path.slice(0, -1);
-      return removedEntries(maskAt(mask, path, parent.value) as unknown[], path, patch.value as number);
-    }
-    const old = lookUp(change.before, patch.path);
-    return [
-      {
-        path: formatPath(patch.path, (at) => ids?.nameOfKey(steps.slice(0, at), steps[at])),
-        before: old.found && patch.op !== 'add' ? show(old.value) : undefined,
-        after: patch.op === 'remove' ? undefined : show(patch.value),
-      },
-    ];
+      return { path: formatPath(path.slice(0, -1)), before: op === 'remove' ? show(value) : undefined, after };
+    const old = lookUp(change.before, path);
+    const before = old.found && op !== 'add' ? show(old.value) : undefined;
+    return { path: formatPath(path, (at) => ids?.nameOfKey(steps.slice(0, at), steps[at])), before, after };
   });
 }
 
@@ -46,24 +39,6 @@ export function describeBeforeAndAfter({ before, after }: ChangeLine, { bad, add
   if (before === undefined) return `new: ${added(after ?? '')}`;
   if (after === undefined) return `removed: ${bad(before)}`;
   return `${bad(before)} -> ${added(after)}`;
-}
-
-/** Describes an added or removed Set member. Members have no path, so the Set's path is used. */
-function setChange(path: readonly unknown[], op: string, text: string): ChangeLine {
-  return {
-    path: formatPath(path),
-    before: op === 'remove' ? text : undefined,
-    after: op === 'remove' ? undefined : text,
-  };
-}
-
-/** Returns one line for each entry removed by truncating an array. */
-function removedEntries(array: readonly unknown[], path: readonly unknown[], length: number): ChangeLine[] {
-  return array.slice(length).map((entry, offset) => ({
-    path: formatPath([...path, length + offset]),
-    before: inOneLine(entry, VALUE_WIDTH),
-    after: undefined,
-  }));
 }
 
 /** Returns the names of the top-level fields that changed. */

@@ -11,6 +11,7 @@ import {
   type FaultField,
   type Target,
 } from '@barksim/sim-core';
+import { listNames } from './values.ts';
 
 /** The word that introduces each field's nodes. Fields that aren't listed use their own name. */
 const PREPOSITIONS: Readonly<Record<string, string>> = { nodes: 'on', node: 'on', bridge: 'with bridge' };
@@ -97,8 +98,7 @@ function describeLength(micros: number): string {
 
 /** Lists groups of nodes, such as `{n1, n2} and {n3}`. */
 export function describeGroups(groups: Groups, nodeNames: readonly string[]): string {
-  const names = groups.map((group) => `{${describeTargets(group, nodeNames)}}`);
-  return names.length < 2 ? names.join() : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
+  return listNames(groups.map((group) => `{${describeTargets(group, nodeNames)}}`));
 }
 
 function describeScope(name: string, value: unknown, nodeNames: readonly string[]): string {

@@ -1,4 +1,5 @@
 /** Describes the writes that a state machine or real server lost in a power failure. */
+import { groupBy } from '@barksim/checkers/internal';
 import type { LostWrite } from '@barksim/sim-core';
 import { changesBetween } from './short-texts.ts';
 import { describeEntryChange } from './file-text.ts';
@@ -9,12 +10,7 @@ const MAX_PARTS = 3;
 
 /** Returns text such as `loses unsynced writes: 12 bytes of wal`. Repeated writes to a file are combined. */
 export function describeLostWrites(writes: readonly LostWrite[]): string {
-  const folded = new Map<string, LostWrite[]>();
-  for (const write of writes) {
-    const key = 'bytes' in write ? `${write.type} ${write.name}` : describeWrite(write);
-    if (!folded.has(key)) folded.set(key, []);
-    folded.get(key)!.push(write);
-  }
+  const folded = groupBy(writes, (write) => ('bytes' in write ? `${write.type} ${write.name}` : describeWrite(write)));
   return `loses unsynced writes: ${Array.from(folded.values(), describeAlike).join('; ')}`;
 }
 

@@ -1,4 +1,6 @@
 /** Formats and parses paths into a node's state, such as `log[3].term`. Supports objects, arrays, Maps and Sets. */
+import { partsOf } from './short-values.ts';
+import { listNames } from './values.ts';
 
 export type PathStep = string | number;
 
@@ -24,11 +26,8 @@ export function formatShortPath(path: readonly unknown[], nameAt: (at: number) =
 
 /** Lists up to `max` paths, such as `term, log[3] and 2 more`. */
 export function listPaths(paths: readonly (readonly unknown[])[], max = Infinity): string {
-  const shown = paths
-    .slice(0, max)
-    .map((path) => formatPath(path))
-    .join(', ');
-  return paths.length > max ? `${shown} and ${paths.length - max} more` : shown;
+  const names = paths.map((path) => formatPath(path));
+  return names.length > max ? listNames(names, max) : names.join(', ');
 }
 
 /** Parses `log[3].term`, `log.3.term` and `replies["c1/7"]`. Returns undefined if the path is invalid. */
@@ -47,10 +46,7 @@ export function parsePath(text: string): PathStep[] | undefined {
 
 /** Returns the keys that a path can use to descend into `value`, for tab completion and error messages. */
 export function stepsFrom(value: unknown): string[] {
-  if (typeof value !== 'object' || value === null) return [];
-  if (value instanceof Map) return [...value.keys()].map(String);
-  if (value instanceof Set) return [];
-  return Object.keys(value);
+  return value instanceof Set ? [] : partsOf(value).map(([key]) => String(key));
 }
 
 export type Mask = <Value>(value: Value) => Value;

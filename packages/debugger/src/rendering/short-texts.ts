@@ -10,16 +10,18 @@ export function describeOperand(value: unknown): string {
   return value === undefined || value === null ? 'nil' : describeValue(value);
 }
 
-/** Formats an operation, such as `put key "x" 3` or `read path "/a" offset 0`. */
+/**
+ * Formats an operation like a function call, such as `read(path: "/a", offset: 0)`. If it only has a key and a value,
+ * uses the checkers' format instead, `put key "x" 3`, so that the story matches the violation's message.
+ */
 export function describeOperation(operation: unknown): string {
-  if (typeof operation !== 'object' || operation === null) return describeOperand(operation);
-  const { f, value, ...details } = operation as Record<string, unknown>;
-  const words = Object.entries(details).map(([name, detail]) => `${name} ${describeOperand(detail)}`);
-  return [
-    f === undefined ? 'operation' : String(f),
-    ...words,
-    ...(value === undefined ? [] : [describeOperand(value)]),
-  ].join(' ');
+  if (!isObject(operation)) return describeOperand(operation);
+  const { f = 'operation', ...fields } = operation as Record<string, unknown>;
+  const { key, value, ...others } = fields;
+  const named = Object.entries(fields).map(([name, field]) => `${name}: ${describeOperand(field)}`);
+  if (Object.keys(others).length > 0) return `${String(f)}(${named.join(', ')})`;
+  const subject = key === undefined ? String(f) : `${String(f)} key ${describeOperand(key)}`;
+  return value === undefined ? subject : `${subject} ${describeOperand(value)}`;
 }
 
 export interface ValueDifference {

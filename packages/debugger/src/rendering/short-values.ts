@@ -1,4 +1,5 @@
 /** Shortens values for use in sentences. It omits whole fields, items and words, and keeps brackets balanced. */
+import { tryParseJson } from '@barksim/sim-core';
 import type { StatePath } from '@barksim/sim-core/internal';
 
 export interface ValueOptions {
@@ -47,11 +48,8 @@ export function describeValue(value: unknown, options: ValueOptions = {}, depth 
 /** Formats text as a parsed value if it is JSON, and as a string otherwise. */
 export function describeText(text: string): string {
   const short = shortenUuids(text);
-  try {
-    return describeValue(JSON.parse(short));
-  } catch {
-    return describeValue(short);
-  }
+  const parsed = tryParseJson(short);
+  return describeValue(parsed === undefined ? short : parsed);
 }
 
 /** Lists as many parts as fit, preferring the `wanted` part, a list's last items and a record's primitive fields. */

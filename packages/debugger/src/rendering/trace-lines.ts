@@ -35,6 +35,7 @@ const NOTE_LINES = 3;
 /** Formats an event, such as `#4711  12.000345s  n2 <- n3  AppendEntries  { term: 3 }`. */
 export function describeEvent(line: TraceLine, style: LineStyle): string {
   const { strong, time } = style.palette;
+  if (line.i === 0) return `${strong('#0')}${GAP}start: the nodes boot`;
   return describeAfter(`${strong(`#${line.i}`)}${GAP}${time(formatMicros(line.atMicros))}${GAP}`, line, style);
 }
 
@@ -55,12 +56,7 @@ export function describeTraceLine(
 /** Formats trace lines with aligned indexes and times. Long notes are wrapped, and other long lines are truncated. */
 export function formatTraceLines(
   lines: readonly TraceLine[],
-  {
-    style,
-    width,
-    nodeNames,
-    describe,
-  }: Pick<LineStyle, 'width' | 'nodeNames' | 'describe'> & { readonly style: Style },
+  { style, width, nodeNames, describe }: Omit<LineStyle, 'palette'> & { readonly style: Style },
 ): string[] {
   const indexWidth = Math.max(0, ...lines.map((line) => String(line.i).length));
   const timeWidth = Math.max(0, ...lines.map((line) => formatMicros(line.atMicros).length));

@@ -19,6 +19,12 @@ export function shortened(text: string, width: number): string {
   return text.length <= width ? text : `${text.slice(0, Math.max(1, Math.floor(width) - 1))}…`;
 }
 
+/** Lists names, such as `a, b and c`. Names beyond the first `max` are only counted. */
+export function listNames(names: readonly string[], max = Infinity): string {
+  if (names.length > max) return `${names.slice(0, max).join(', ')} and ${names.length - max} more`;
+  return names.length < 2 ? names.join() : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
+}
+
 /** Formats text without quotes. Control characters are escaped. */
 export function textInOneLine(text: string, width: number): string {
   // oxlint-disable-next-line eslint/no-control-regex -- escapes them

@@ -1,5 +1,5 @@
 /** The table of calls, which the screen shows in place of the events. */
-import { findMainCall } from '../model/find-calls.ts';
+import { findCurrentCall } from '../model/find-calls.ts';
 import type { RunActivity, RunCall } from '../model/run-activity.ts';
 import { tabulateCalls } from '../calls/call-text.ts';
 import type { Palette } from '../rendering/palette.ts';
@@ -24,9 +24,8 @@ export class CallList {
 
   /** Selects the event's call, or else the most recently started call. */
   selectAt(event: number): void {
-    const { calls } = this.#activity;
-    const call = findMainCall(this.#activity, event) ?? calls.findLast(({ start }) => start.eventIndex <= event);
-    this.#row = call === undefined ? 0 : calls.indexOf(call);
+    const call = findCurrentCall(this.#activity, event);
+    this.#row = call === undefined ? 0 : this.#activity.calls.indexOf(call);
   }
 
   moveBy(rows: number): void {

@@ -1,6 +1,6 @@
 /** The command prompt at the bottom of the screen. */
+import type { Key } from 'node:readline';
 import type { DebugSession } from '../session/debug-session.ts';
-import type { Key } from './key.ts';
 
 export class CommandPrompt {
   readonly #session: DebugSession;
@@ -21,7 +21,7 @@ export class CommandPrompt {
   }
 
   /** Handles a key press. Returns the command on Enter, or the completion candidates on Tab. */
-  press({ name, ctrl, sequence }: Key): { readonly command?: string; readonly candidates?: readonly string[] } {
+  press({ name, ctrl, sequence = '' }: Key): { readonly command?: string; readonly candidates?: readonly string[] } {
     if (name === 'return' || name === 'enter') {
       this.isOpen = false;
       const command = this.text.trim();
@@ -34,7 +34,7 @@ export class CommandPrompt {
     else if (ctrl && name === 'u') this.text = '';
     else if (name === 'up') this.#recall(-1);
     else if (name === 'down') this.#recall(1);
-    else if (!ctrl && isPrintable(sequence)) this.text += sequence;
+    else if (!ctrl && !/\p{Cc}/u.test(sequence)) this.text += sequence;
     return {};
   }
 
@@ -53,8 +53,4 @@ export class CommandPrompt {
     if (candidates.length === 1) this.text += ' ';
     return candidates.length > 1 ? candidates : [];
   }
-}
-
-function isPrintable(sequence: string): boolean {
-  return sequence !== '' && !/\p{Cc}/u.test(sequence);
 }

@@ -3,24 +3,23 @@
  *
  * It shows one row per event and one column per node. The lower pane shows the selected event or a command's output.
  */
-import { callFromEventLoop, formatMicros, type Story } from '@barksim/sim-core';
+import type { Key } from 'node:readline';
+import { callFromEventLoop, counted, formatMicros, type Story } from '@barksim/sim-core';
 import { findCause } from '@barksim/sim-core/internal';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
-import { describeProgress, type LineDebugger } from '../lines/line-debugger.ts';
+import { describeProgress } from '../lines/line-debugger.ts';
 import { findMainCall } from '../model/find-calls.ts';
 import { nodesIn, summaryOf, withoutLosses, type RunEvent } from '../model/run-event.ts';
 import type { Palette } from '../rendering/palette.ts';
 import { describeActivity, showFocusedLine } from '../session/commands/show-position.ts';
-import type { CommandAnswer, DebugSession } from '../session/debug-session.ts';
+import { DebugSession, type CommandAnswer } from '../session/debug-session.ts';
 import { openAtFocus } from '../session/open-at-focus.ts';
-import { openSession } from '../session/open-session.ts';
 import { storyModelOf } from '../story/origin-budget.ts';
 import { buildStory } from '../story/build-story.ts';
 import type { DebugTarget } from '../target.ts';
 import { CallList } from './call-list.ts';
 import { CommandPrompt } from './command-prompt.ts';
 import { cut, wrap } from './fit.ts';
-import type { Key } from './key.ts';
 import { Lanes } from './lanes.ts';
 
 export interface ScreenSize {
@@ -68,17 +67,12 @@ const KEYS = [
   '',
 ];
 
-const ROWS_BY_KEY = new Map(Object.entries({ up: -1, k: -1, down: 1, j: 1, home: -Infinity, end: Infinity }));
-
-const LINE_COMMANDS_BY_KEY = new Map(
-  Object.entries({ ']': 'over', '[': 'back over', '}': 'into', '{': 'back into', '>': 'out', '<': 'back out' }),
-);
+const SAME_KEYS: Readonly<Record<string, string>> = { k: 'up', j: 'down', pagedown: 'space', pageup: 'b' };
 
 export class RunView {
   /** Called when an async command, such as a line step, progresses or ends. An `error` means a bug in barksim. */
   onChange: ((error?: Error) => void) | undefined;
   readonly #cursor: DebugCursor;
-  readonly #lines: LineDebugger;
   readonly #session: DebugSession;
   readonly #palette: Palette;
   readonly #prompt: CommandPrompt;
@@ -104,16 +98,16 @@ export class RunView {
   /** `description` is the title shown on the first line. */
   constructor(target: DebugTarget, description: string, hasColor: boolean) {
     // Leave room for indented output.
-    const { cursor, lines, session, palette } = openSession(target, hasColor, () => this.#size.columns - 4);
+    const session = new DebugSession(target, hasColor, () => this.#size.columns - 4);
+    const { cursor } = session;
     this.#cursor = cursor;
     this.#session = session;
-    this.#lines = lines;
-    lines.onProgress = (progress) => {
+    session.lines.onProgress = (progress) => {
       if (this.#progress === undefined) return;
       this.#progress = describeProgress(progress);
       this.onChange?.();
     };
-    this.#palette = palette;
+    this.#palette = session.style.palette;
     this.#prompt = new CommandPrompt(session);
     this.#description = description;
     const { model } = cursor;
@@ -124,110 +118,79 @@ export class RunView {
       const { story, chosenEvents } = buildStory(storyModelOf(model, target), target);
       const events = chosenEvents();
       builtStory = story;
-      const rowOf = (event: number): number =>
-        Math.max(
-          0,
-          events.findLastIndex(({ index }) => index <= event),
-        );
+      const rowOf = (event: number): number => Math.max(0, events.filter(({ index }) => index <= event).length - 1);
       this.#story = { count: events.length, at: (row) => events[row]!, rowOf };
       this.#storyNodes = nodesIn(events, violation.nodes, model.nodes.names);
     }
-    this.#explanation = openAtFocus(cursor, { story: builtStory, ...target }, { toViolation: 'press v' });
+    this.#explanation = openAtFocus(cursor, { story: builtStory, ...target }, 'press v');
     this.#rows = this.#story ?? this.#all;
     this.#reveal(cursor.position);
     // Find the source line in the background, so that keys work right away.
     this.#redrawAfter(session.enterHandler());
   }
 
-  press(key: Key): ViewRequest | undefined {
+  readonly #actions: Readonly<Record<string, () => ViewRequest | void>> = {
+    up: () => this.#moveBy(-1),
+    down: () => this.#moveBy(1),
+    home: () => this.#moveBy(-Infinity),
+    end: () => this.#moveBy(Infinity),
+    left: () => this.#follow('parent'),
+    right: () => this.#follow('child'),
+    tab: () => (this.#calls === undefined ? this.#toggleStory() : this.#toggleCalls()),
+    c: () => this.#toggleCalls(),
+    n: () => this.#goTo(this.#cursor.findCall('next')),
+    p: () => this.#goTo(this.#cursor.findCall('previous')),
+    ']': () => this.#execute('over'),
+    '[': () => this.#execute('back over'),
+    '}': () => this.#execute('into'),
+    '{': () => this.#execute('back into'),
+    '>': () => this.#execute('out'),
+    '<': () => this.#execute('back out'),
+    o: () => this.#execute(`output ${this.#calls?.selected.node ?? ''}`),
+    v: () => this.#goTo(this.#cursor.timeline.violation?.eventIndex),
+    w: () => this.#execute('why'),
+    space: () => void (this.#scrolled += this.#detailsHeight - 1),
+    b: () => void (this.#scrolled -= this.#detailsHeight - 1),
+    r: () => 'other-run',
+    ':': () => this.#prompt.open(),
+    '/': () => this.#prompt.open('next '),
+    '?': () => this.#show([...KEYS, ...this.#session.execute('help').lines]),
+    q: () => 'quit',
+  };
+
+  press(key: Key): ViewRequest | void {
+    const { ctrl, sequence = '', name = sequence } = key;
     if (this.#progress !== undefined) {
-      if (key.name === 'escape' || (key.ctrl && key.name === 'c')) this.#lines.cancel();
+      if (name === 'escape' || (ctrl && name === 'c')) this.#session.lines.cancel();
       return undefined;
     }
-    if (key.ctrl && (key.name === 'c' || key.name === 'd')) return 'quit';
-    if (this.#prompt.isOpen) return this.#type(key);
-    const lineCommand = LINE_COMMANDS_BY_KEY.get(key.sequence);
-    if (lineCommand !== undefined) return this.#execute(lineCommand);
-    if (this.#calls !== undefined && this.#pressInCalls(this.#calls, key)) return undefined;
-    const row = this.#rows.rowOf(this.#cursor.position);
-    switch (key.name ?? key.sequence) {
-      case 'q':
-        return 'quit';
-      case 'r':
-        return 'other-run';
-      case 'up':
-      case 'k':
-        this.#select(row - 1);
-        break;
-      case 'down':
-      case 'j':
-        this.#select(row + 1);
-        break;
-      case 'home':
-        this.#select(0);
-        break;
-      case 'end':
-        this.#select(this.#rows.count - 1);
-        break;
-      case 'left':
-        this.#goTo(findCause(this.#cursor.timeline, this.#cursor.position)?.index);
-        break;
-      case 'right':
-        this.#goTo(this.#cursor.model.findEffect(this.#cursor.position));
-        break;
-      case 'v':
-        this.#goTo(this.#cursor.timeline.violation?.eventIndex);
-        break;
-      case 'w':
-        this.#show(this.#session.execute('why').lines);
-        break;
-      case 'c':
-        this.#toggleCalls();
-        break;
-      case 'n':
-      case 'p':
-        this.#goTo(this.#cursor.findCall(key.name === 'n' ? 'next' : 'previous'));
-        break;
-      case 'o':
-        this.#show(this.#session.execute(`output ${this.#calls?.selected.node ?? ''}`).lines);
-        break;
-      case 'tab':
-        this.#rows = this.#rows === this.#all ? (this.#story ?? this.#all) : this.#all;
-        this.#select(this.#rows.rowOf(this.#cursor.position));
-        break;
-      case 'space':
-      case 'pagedown':
-        this.#scrolled += this.#detailsHeight - 1;
-        break;
-      case 'b':
-      case 'pageup':
-        this.#scrolled -= this.#detailsHeight - 1;
-        break;
-      case ':':
-        this.#prompt.open();
-        break;
-      case '/':
-        this.#prompt.open('next ');
-        break;
-      case '?':
-        this.#show([...KEYS, ...this.#session.execute('help').lines]);
-        break;
-      default:
-        break;
-    }
-    return undefined;
+    if (ctrl && (name === 'c' || name === 'd')) return 'quit';
+    return this.#prompt.isOpen ? this.#type(key) : this.#actions[SAME_KEYS[name] ?? name]?.();
   }
 
-  /** Handles a key in the call table. Returns false if the key has no special meaning there. */
-  #pressInCalls(calls: CallList, { name = '' }: Key): boolean {
-    const rows = ROWS_BY_KEY.get(name);
-    if (rows !== undefined) calls.moveBy(rows);
-    else if (name === 'left' || name === 'right') calls.follow(name === 'left' ? 'parent' : 'child');
-    else if (name === 'tab') this.#toggleCalls();
-    else return false;
-    if (this.#calls !== undefined) this.#cursor.moveTo(calls.selected.start.eventIndex);
+  #moveBy(rows: number): void {
+    if (this.#calls === undefined) return this.#select(this.#rows.rowOf(this.#cursor.position) + rows);
+    this.#calls.moveBy(rows);
+    this.#showCall(this.#calls);
+  }
+
+  /** Moves to the cause (`parent`) or first effect (`child`) of the selected event or call. */
+  #follow(direction: 'parent' | 'child'): void {
+    const { timeline, model, position } = this.#cursor;
+    if (this.#calls === undefined)
+      return this.#goTo(direction === 'parent' ? findCause(timeline, position)?.index : model.findEffect(position));
+    this.#calls.follow(direction);
+    this.#showCall(this.#calls);
+  }
+
+  #showCall({ selected }: CallList): void {
+    this.#cursor.moveTo(selected.start.eventIndex);
     this.#show(undefined);
-    return true;
+  }
+
+  #toggleStory(): void {
+    this.#rows = this.#rows === this.#all ? (this.#story ?? this.#all) : this.#all;
+    this.#moveBy(0);
   }
 
   #toggleCalls(): void {
@@ -278,7 +241,7 @@ export class RunView {
   }
 
   close(): Promise<void> {
-    return this.#lines.close();
+    return this.#session.lines.close();
   }
 
   #show(lines: readonly string[] | undefined): void {
@@ -374,7 +337,7 @@ export class RunView {
     const hidden = Math.max(0, all.length - this.#scrolled - height);
     const { position, event } = this.#cursor;
     const title = `── #${position}  ${formatMicros(event.atMicros)} `;
-    const more = hidden === 0 ? '' : ` space: ${hidden} more ${hidden === 1 ? 'line' : 'lines'} ──`;
+    const more = hidden === 0 ? '' : ` space: ${counted(hidden, 'more line')} ──`;
     const separator = title.padEnd(this.#size.columns - more.length, '─') + more;
     return [this.#palette.faint(separator), ...all.slice(this.#scrolled, this.#scrolled + height)];
   }

@@ -1,11 +1,9 @@
 /** Shows a run on a terminal until the user quits. */
-import { emitKeypressEvents } from 'node:readline';
+import { emitKeypressEvents, type Key } from 'node:readline';
 import type { Writable } from 'node:stream';
 import { withOpeningProgress } from '../session/opening-progress.ts';
 import type { DebugTarget } from '../target.ts';
-import type { Key } from './key.ts';
-import { RunView } from './run-view.ts';
-import { Screen } from './screen.ts';
+import { RunView, type ScreenSize } from './run-view.ts';
 
 export interface ScreenRun {
   readonly target: DebugTarget;
@@ -17,14 +15,18 @@ export interface ScreenOptions {
   /** The screen shows the first run. The user can switch to the others. */
   readonly runs: readonly ScreenRun[];
   readonly input: NodeJS.ReadStream;
-  readonly output: Writable;
+  readonly output: Writable & Partial<ScreenSize>;
   readonly hasColor: boolean;
 }
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+/** ECMA-48 and xterm escape codes, which all common terminals support. The first two switch screens. */
+const ENTER = '\u001B[?1049h\u001B[?25l';
+const LEAVE = '\u001B[?25h\u001B[?1049l';
+const CLEAR = '\u001B[2J';
+const CLEAR_TO_END_OF_LINE = '\u001B[K';
 
-export async function startScreen(options: ScreenOptions): Promise<void> {
-  const { runs, input, output, hasColor } = options;
+export async function startScreen({ runs, input, output, hasColor }: ScreenOptions): Promise<void> {
   const views = new Map<ScreenRun, RunView>();
   let onChange: RunView['onChange'];
   const open = (run: ScreenRun): RunView => {
@@ -34,17 +36,30 @@ export async function startScreen(options: ScreenOptions): Promise<void> {
     return view;
   };
   let [shown] = runs as [ScreenRun];
-  const screen = new Screen(output);
-  const draw = (): void => screen.draw(open(shown).draw(screen.size));
+  let drawn: readonly string[] = [];
+  const write = (lines: readonly string[]): void => {
+    const changed = lines.map((line, row) =>
+      line === drawn[row] ? '' : `\u001B[${row + 1};1H${line}${CLEAR_TO_END_OF_LINE}`,
+    );
+    output.write(changed.join(''));
+    drawn = lines;
+  };
+  const draw = (): void => write(open(shown).draw({ columns: output.columns || 80, rows: output.rows || 24 }));
+  const redrawAll = (): void => {
+    drawn = [];
+    output.write(CLEAR);
+    draw();
+  };
   const switchRun = (): void => {
     shown = runs[(runs.indexOf(shown) + 1) % runs.length] as ScreenRun;
-    if (!views.has(shown)) screen.draw([`Executing ${shown.description} ...`]);
+    if (!views.has(shown)) write([`Executing ${shown.description} ...`]);
   };
   // Open the run before switching screens, so that any error stays visible.
   withOpeningProgress(output, () => open(shown));
+  output.write(ENTER);
   const restore = restoreTerminal(() => {
     input.setRawMode(false);
-    screen.leave();
+    output.write(LEAVE);
   });
   let nextDraw: NodeJS.Immediate | undefined;
   try {
@@ -72,14 +87,8 @@ export async function startScreen(options: ScreenOptions): Promise<void> {
       input.setRawMode(true);
       input.on('keypress', (_text: string | undefined, key: Key) => attempt(() => press(key)));
       input.once('end', resolve);
-      output.on('resize', () =>
-        attempt(() => {
-          screen.clear();
-          draw();
-        }),
-      );
-      screen.enter();
-      draw();
+      output.on('resize', () => attempt(redrawAll));
+      redrawAll();
     });
   } finally {
     clearImmediate(nextDraw);

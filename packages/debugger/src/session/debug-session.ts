@@ -1,51 +1,73 @@
 /** A debug session, independent of any terminal. It executes commands and returns the lines to print. */
-import type { ReportedViolation } from '@barksim/sim-core';
-import type { DebugCursor } from '../cursor/debug-cursor.ts';
-import type { LineDebugger } from '../lines/line-debugger.ts';
+import { Timeline, type Typed } from '@barksim/sim-core';
+import { UnknownNameError } from '@barksim/sim-core/internal';
+import { ChangeError } from '../branches/change.ts';
+import type { Branch } from '../branches/run-branch.ts';
+import { DebugCursor } from '../cursor/debug-cursor.ts';
+import { LineDebugger } from '../lines/line-debugger.ts';
 import { LineError } from '../lines/line-types.ts';
+import { createPalette } from '../rendering/palette.ts';
 import type { LineStyle } from '../rendering/trace-lines.ts';
 import { printable } from '../rendering/printable.ts';
-import type { StoryOptions } from '../story/build-story.ts';
+import { listNames } from '../rendering/values.ts';
 import { nameTarget, type DebugTarget } from '../target.ts';
-import { CommandError, type CommandContext } from './command.ts';
-import { COMMANDS, findCommand, quit } from './commands/command-table.ts';
+import { CommandError, maxWordsOf, type CommandContext } from './command.ts';
+import { COMMAND_NAMES, findCommand, parseCommand, quit } from './commands/command-table.ts';
+import { NAVIGATION } from './commands/navigation.ts';
 import { describeViolation, showFocusedLine, showPosition } from './commands/show-position.ts';
 import { openAtFocus } from './open-at-focus.ts';
 
 export interface CommandAnswer {
   readonly lines: readonly string[];
   /** Whether the command is unknown or has invalid arguments. */
-  readonly isInvalid: boolean;
+  readonly isInvalid?: boolean;
   /** Whether the session ends. */
-  readonly isEnd: boolean;
+  readonly isEnd?: boolean;
   /** The eventual result of an async command. When this is set, `lines` is empty. */
   readonly later?: Promise<CommandAnswer>;
 }
 
 const MAX_CHANGED_FILES = 3;
 
-export class DebugSession {
-  readonly #context: CommandContext;
+export class DebugSession implements CommandContext {
+  readonly target: DebugTarget;
+  readonly cursor: DebugCursor;
+  /** The line debugger, which shares the cursor's position. The caller must close it. */
+  readonly lines: LineDebugger;
+  readonly style: LineStyle;
+  readonly branches = new Map<string, Branch>();
   /** The last command line if it was a navigation command, otherwise empty. */
   #lastNavigation = '';
 
-  constructor(cursor: DebugCursor, lines: LineDebugger, style: LineStyle, storyOptions: StoryOptions) {
-    this.#context = { cursor, lines, style, storyOptions, branches: new Map() };
+  /** Executes the run once. `width` returns the current maximum line length. */
+  constructor(target: DebugTarget, hasColor: boolean, width: () => number) {
+    this.target = target;
+    this.cursor = new DebugCursor(new Timeline(target.scenario, target.seed, target));
+    this.lines = new LineDebugger(target, this.cursor);
+    const { nodes } = this.cursor.model;
+    this.style = {
+      palette: createPalette(hasColor),
+      get width() {
+        return width();
+      },
+      nodeNames: nodes.names,
+      describe: (payload, node) => nodes.inspectorOf(node).describe?.(payload as Typed),
+    };
   }
 
   /** Moves to the event that the report says to look at. Returns the lines to print before the first prompt. */
-  open(target: DebugTarget): string[] {
-    const { cursor } = this.#context;
+  open(): string[] {
+    const { cursor, target } = this;
     const { totalEvents, violation } = cursor.timeline;
-    const explanation = openAtFocus(cursor, target, { toViolation: 'type violation' });
+    const explanation = openAtFocus(cursor, target, 'type violation');
     return [
       `${printable(nameTarget(target))}: ${totalEvents} events.`,
       ...(violation === undefined ? ['No property was violated in this run.'] : []),
       // If the debugger opens at the violation, `showPosition` already prints it.
-      ...(violation !== undefined && cursor.focus !== undefined ? describeViolation(violation, this.#context) : []),
-      ...this.describeChanges(target),
+      ...(violation !== undefined && cursor.focus !== undefined ? describeViolation(violation, this) : []),
+      ...this.describeChanges(),
       ...explanation,
-      ...showPosition(this.#context),
+      ...showPosition(this),
     ];
   }
 
@@ -54,64 +76,53 @@ export class DebugSession {
    * undefined if there is no such handler to step into, or if the report already names a source line.
    */
   enterHandler(): Promise<CommandAnswer> | undefined {
-    const { cursor, lines, style } = this.#context;
+    const { cursor, lines, style } = this;
     if (!lines.needsFocusLine) return undefined;
-    return lines.goToFocus().then(
-      () => ({ lines: showFocusedLine(cursor, style), isInvalid: false, isEnd: false }),
-      (error) => this.#refuse(error),
-    );
+    return this.#answerLater(lines.goToFocus().then(() => showFocusedLine(cursor, style)));
   }
 
   /** Returns sentences about what has changed since the failure was saved. */
-  describeChanges({ savedViolation, changedSources: files = [] }: DebugTarget): string[] {
-    const others = files.length > MAX_CHANGED_FILES ? ` and ${files.length - MAX_CHANGED_FILES} more` : '';
-    const names = printable(files.slice(0, MAX_CHANGED_FILES).join(', ')) + others;
-    const warning = this.#context.style.palette.error('The source has changed since the failure was saved:');
-    return [...(files.length > 0 ? [`${warning} ${names}.`] : []), ...this.#describeDifference(savedViolation)];
-  }
-
-  #describeDifference(savedViolation: ReportedViolation | undefined): string[] {
-    const { violation } = this.#context.cursor.timeline;
-    if (savedViolation === undefined) return [];
-    if (violation?.property === savedViolation.property && violation.eventIndex === savedViolation.eventIndex)
-      return [];
-    const said = `${printable(savedViolation.property)} at event ${savedViolation.eventIndex}`;
-    return [
-      `${this.#context.style.palette.error('This run differs from the failure file:')} the file recorded ${said}.`,
-      'The code has changed since the failure was saved.',
-    ];
+  describeChanges(): string[] {
+    const { savedViolation: saved, changedSources: files = [] } = this.target;
+    const { violation } = this.cursor.timeline;
+    const { error } = this.style.palette;
+    const names = printable(listNames(files, MAX_CHANGED_FILES));
+    const changes =
+      files.length === 0 ? [] : [`${error('The source has changed since the failure was saved:')} ${names}.`];
+    if (!saved || (violation?.property === saved.property && violation.eventIndex === saved.eventIndex)) return changes;
+    const recorded = `${printable(saved.property)} at event ${saved.eventIndex}`;
+    const difference = `${error('This run differs from the failure file:')} the file recorded ${recorded}.`;
+    return [...changes, difference, 'The code has changed since the failure was saved.'];
   }
 
   prompt(): string {
-    return this.#context.style.palette.strong(`(${this.#context.cursor.position}) `);
+    return this.style.palette.strong(`(${this.cursor.position}) `);
   }
 
   execute(line: string): CommandAnswer {
     const [name, ...words] = splitWords(line);
-    if (name === undefined) return { lines: [], isInvalid: false, isEnd: false };
+    if (name === undefined) return { lines: [] };
     try {
-      const command = findCommand(name);
-      const extra = words[command.maxWords ?? Infinity];
+      const command = parseCommand(name);
+      const extra = words[maxWordsOf(command)];
       if (extra !== undefined) throw new CommandError(`unexpected word '${extra}'; usage: ${command.usage}`);
-      this.#lastNavigation = (command.repeats ?? command.group === 'navigation') ? line : '';
-      const answerOf = (lines: readonly string[]): CommandAnswer => ({
-        lines,
-        isInvalid: false,
-        isEnd: command === quit,
-      });
-      const lines = command.run(this.#context, words, line);
-      if (Array.isArray(lines)) return answerOf(lines);
-      return { ...answerOf([]), later: lines.then(answerOf, (error) => this.#refuse(error)) };
+      this.#lastNavigation = command.repeats || NAVIGATION.includes(command) ? line : '';
+      const lines = command.run(this, words, line);
+      return Array.isArray(lines) ? { lines, isEnd: command === quit } : { lines: [], later: this.#answerLater(lines) };
     } catch (error) {
       return this.#refuse(error);
     }
   }
 
+  #answerLater(output: Promise<string[]>): Promise<CommandAnswer> {
+    return output.then((lines) => ({ lines })).catch((error) => this.#refuse(error));
+  }
+
   #refuse(error: unknown): CommandAnswer {
-    if (!(error instanceof CommandError || error instanceof LineError)) throw error;
+    if (![CommandError, ChangeError, LineError, UnknownNameError].some((type) => error instanceof type)) throw error;
     this.#lastNavigation = '';
-    const message = error instanceof LineError ? printable(error.message) : error.message;
-    return { lines: [`${this.#context.style.palette.error('error:')} ${message}`], isInvalid: true, isEnd: false };
+    const message = error instanceof LineError ? printable(error.message) : (error as Error).message;
+    return { lines: [`${this.style.palette.error('error:')} ${message}`], isInvalid: true };
   }
 
   /** Repeats the last command if it was a navigation command. */
@@ -124,13 +135,8 @@ export class DebugSession {
     const words = splitWords(line);
     if (line === '' || /\s$/.test(line)) words.push('');
     const started = words.at(-1) ?? '';
-    const candidates = words.length <= 1 ? COMMANDS.map(({ names }) => names[0]) : this.#candidatesFor(words);
-    return [candidates.filter((candidate) => candidate.startsWith(started)), started];
-  }
-
-  #candidatesFor([name, ...words]: readonly string[]): readonly string[] {
-    const command = COMMANDS.find(({ names }) => names.includes(name ?? ''));
-    return command?.complete?.(this.#context, words) ?? [];
+    const candidates = words.length <= 1 ? COMMAND_NAMES : findCommand(words[0]!)?.complete?.(this, words.slice(1));
+    return [(candidates ?? []).filter((candidate) => candidate.startsWith(started)), started];
   }
 }
 

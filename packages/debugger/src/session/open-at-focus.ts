@@ -5,16 +5,12 @@ import { storyModelOf } from '../story/origin-budget.ts';
 import { storyOf } from '../story/build-story.ts';
 import type { DebugTarget } from '../target.ts';
 
-export interface OpeningOptions {
-  /** How the user gets to the violation, such as `press v`. */
-  readonly toViolation: string;
-}
-
 /**
  * Moves to the report's `look at` location, or to the violation if there isn't one. Returns sentences that explain the
- * position. If the run has no violation, the debugger stays at the start.
+ * position. `toViolation` tells the user how to get to the violation, as in `press v`. If the run has no violation, the
+ * debugger stays at the start.
  */
-export function openAtFocus(cursor: DebugCursor, target: DebugTarget, { toViolation }: OpeningOptions): string[] {
+export function openAtFocus(cursor: DebugCursor, target: DebugTarget, toViolation: string): string[] {
   const { model, timeline } = cursor;
   const { violation } = timeline;
   if (violation === undefined) return [];
@@ -25,7 +21,7 @@ export function openAtFocus(cursor: DebugCursor, target: DebugTarget, { toViolat
   else cursor.moveToFocus(focus);
   const isSameEvent = focus?.eventIndex === violation.eventIndex;
   const where = isSameEvent ? 'the end of this event' : `event ${violation.eventIndex}`;
-  const reason = `The report says to look here first. To go to the violation at ${where}, ${toViolation}.`;
+  const reason = `The bug may be in this event. To go to the violation at ${where}, ${toViolation}.`;
   return [
     ...(cursor.focus === undefined ? [] : [reason]),
     ...(rival === undefined ? [] : [`The other read in this race is ${nameFocus(rival)}.`]),

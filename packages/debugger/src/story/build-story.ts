@@ -5,7 +5,8 @@ import type { Narration } from '../model/narration.ts';
 import { inWords, type PlacedSentence, type TracedEvent } from '../model/run-event.ts';
 import type { RunModel } from '../model/run-model.ts';
 import { composeStory, type FailedRun } from './compose-story.ts';
-import { callOf, isUncaught, listFacts, MAX_EVENTS, type Fact } from './facts/facts.ts';
+import { callOf, isUncaught, MAX_EVENTS, type Fact } from './facts/facts.ts';
+import { listFacts } from './facts/list-facts.ts';
 import { Steps } from './facts/steps.ts';
 import { modelForStory, storyModelOf } from './origin-budget.ts';
 import { describeSilence } from './remarks/describe-silence.ts';
@@ -105,7 +106,9 @@ export function buildStory(model: RunModel, options: StoryOptions = {}): BuiltSt
   const involved = nodes.names.filter((name) => (steps.hasAllSteps(name) ? named.has(name) : isUp(name)));
   const members = involved.filter((name) => steps.hasAllSteps(name) && isUp(name));
   const silence = steps.isStandstill ? describeSilence(events, members, { eventIndex, atMicros }) : [];
-  const states = involved.map((name) => ({ name, text: isUp(name) ? narration.describeNode(name, values) : 'down' }));
+  const describe = (name: string): string =>
+    narration.describeNode(name, values, (field) => steps.isChecked(name, field));
+  const states = involved.map((name) => ({ name, text: isUp(name) ? describe(name) : 'down' }));
   const problems = ending.mask([...nodes.narratorProblems.values()].slice(0, 1));
   const all = [
     ...describeInterventions(timeline.plan.interventions ?? [], events),

@@ -88,7 +88,7 @@ export function composeStory(run: FailedRun): ComposedStory {
   chain.walkBack(starts, eventIndex, isFull);
   const race = findRace(chain.facts, causes);
   for (const { read, missed } of race)
-    writer.addRemark(read, { text: `stale read: misses the write at #${momentOf(missed).eventIndex}` });
+    writer.addRemark(read, { text: `race: reads before the write at #${momentOf(missed).eventIndex} is visible` });
   const racing = race.flatMap(({ read, write, missed }) => [read, write, missed]);
   for (const fact of [...known, ...differing, ...faults, ...racing]) chain.add(fact);
 

@@ -10,7 +10,8 @@ import type { RunActivity } from '../model/run-activity.ts';
 import { RunModel, timelineOfFailure, type StoryFailure } from '../model/run-model.ts';
 import { RunNodes } from '../model/run-nodes.ts';
 import { composeStory } from './compose-story.ts';
-import { FREE_ORIGINS, listFacts, MAX_EVENTS } from './facts/facts.ts';
+import { FREE_ORIGINS, MAX_EVENTS } from './facts/facts.ts';
+import { listFacts } from './facts/list-facts.ts';
 import { listLastCalls } from './remarks/lost-connections.ts';
 
 /** Start capturing stack traces this many events before a call, since the caller may first wait for a connection. */
@@ -65,11 +66,7 @@ function findEventsNearDraft(
   activity: RunActivity,
 ): Uint8Array {
   const nodes = new RunNodes(scenario, plan, bug);
-  const events = groupByEvent(trace).map((event) => ({
-    ...event,
-    index: event.header.i,
-    atMicros: event.header.atMicros,
-  }));
+  const events = groupByEvent(trace);
   const { lines } = composeStory({
     facts: listFacts(events, activity, nodes),
     activity,

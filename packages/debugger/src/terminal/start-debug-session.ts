@@ -7,48 +7,43 @@
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { callFromEventLoop } from '@barksim/sim-core';
-import { describeProgress, type LineDebugger } from '../lines/line-debugger.ts';
-import type { CommandAnswer, DebugSession } from '../session/debug-session.ts';
+import { describeProgress } from '../lines/line-debugger.ts';
+import { DebugSession, type CommandAnswer } from '../session/debug-session.ts';
 import { CLEAR_LINE, withOpeningProgress } from '../session/opening-progress.ts';
-import { openSession } from '../session/open-session.ts';
 import type { DebugTarget } from '../target.ts';
 
 export interface DebugSessionOptions {
   readonly target: DebugTarget;
-  readonly input: Readable;
-  readonly output: Writable;
+  readonly input: Readable & { readonly isTTY?: boolean };
+  readonly output: Writable & { readonly isTTY?: boolean; readonly columns?: number };
   /** Whether to print colors. The session does not check NO_COLOR. */
   readonly hasColor: boolean;
 }
 
 const DEFAULT_WIDTH = 120;
+const MIN_WIDTH = 60;
 const EXIT_INVALID_COMMAND = 2;
 
 /** Resolves to the exit status: 0, or 2 if a script has an invalid command. */
 export async function startDebugSession(options: DebugSessionOptions): Promise<number> {
   const { target, input, output, hasColor } = options;
-  const isTerminal = isTty(input) && isTty(output);
-  const width = isTerminal ? terminalWidth(output) : DEFAULT_WIDTH;
+  const isTerminal = input.isTTY === true && output.isTTY === true;
+  const width = isTerminal && output.columns ? Math.max(MIN_WIDTH, output.columns) : DEFAULT_WIDTH;
   const open = () => {
-    const opened = openSession(target, hasColor, () => width);
-    return { ...opened, greeting: opened.session.open(target) };
+    const opened = new DebugSession(target, hasColor, () => width);
+    return { session: opened, greeting: opened.open() };
   };
-  const { session, lines, greeting } = isTerminal ? withOpeningProgress(output, open) : open();
+  const { session, greeting } = isTerminal ? withOpeningProgress(output, open) : open();
   print(output, greeting);
   try {
-    return isTerminal ? await runInteractively(session, lines, input, output) : await runScript(session, input, output);
+    return await (isTerminal ? runInteractively : runScript)(session, input, output);
   } finally {
-    await lines.close();
+    await session.lines.close();
   }
 }
 
-async function runInteractively(
-  session: DebugSession,
-  lineDebugger: LineDebugger,
-  input: Readable,
-  output: Writable,
-): Promise<number> {
-  const lines = createInterface({
+async function runInteractively(session: DebugSession, input: Readable, output: Writable): Promise<number> {
+  const editor = createInterface({
     input,
     output,
     terminal: true,
@@ -56,56 +51,35 @@ async function runInteractively(
     removeHistoryDuplicates: true,
     completer: (line: string) => session.complete(line),
   });
-  lines.setPrompt(session.prompt());
-  lines.prompt();
-  /** Commands typed while an async command is running. Undefined if none is running. */
-  let waiting: string[] | undefined;
+  // The iterator queues the commands that are typed while another one is running.
+  const typed = editor[Symbol.asyncIterator]();
+  let isBusy = false;
   let isClosed = false;
-  lineDebugger.onProgress = (progress) => output.write(`${CLEAR_LINE}${describeProgress(progress)}`);
-  lines.on('SIGINT', () => (waiting === undefined ? lines.close() : lineDebugger.cancel()));
-  const show = (answer: CommandAnswer): void => {
-    print(output, answer.lines);
-    if (answer.isEnd) lines.close();
-    if (isClosed) return;
-    lines.setPrompt(session.prompt());
-    lines.prompt(true);
-  };
-  await new Promise<void>((resolve, reject) => {
-    const fail = (error: unknown): void => {
-      reject(error as Error);
-      lines.close();
-    };
-    const showLater = (answer: CommandAnswer): void => {
-      const typed = waiting!;
-      waiting = undefined;
-      output.write(CLEAR_LINE);
-      show(answer);
-      for (const line of typed) execute(line);
-    };
-    const waitFor = (later: Promise<CommandAnswer>): void => {
-      waiting = [];
-      later.then((answer) => callFromEventLoop(() => showLater(answer))).catch(fail);
-    };
-    const execute = (line: string): void => {
-      if (isClosed) return;
-      if (waiting !== undefined) return void waiting.push(line);
-      try {
-        const answer = line.trim() === '' ? session.repeat() : session.execute(line);
-        if (answer.later === undefined) return show(answer);
-        waitFor(answer.later);
-      } catch (error) {
-        fail(error);
-      }
-    };
-    lines.on('close', () => {
-      isClosed = true;
-      resolve();
-    });
-    // Avoid `for await`, which would execute the commands in microtasks (see `callFromEventLoop`).
-    lines.on('line', execute);
-    const entering = session.enterHandler();
-    if (entering !== undefined) waitFor(entering);
+  session.lines.onProgress = (progress) => output.write(`${CLEAR_LINE}${describeProgress(progress)}`);
+  editor.on('SIGINT', () => (isBusy ? session.lines.cancel() : editor.close()));
+  editor.on('close', () => {
+    isClosed = true;
+    session.lines.cancel();
   });
+  const show = async (answer: CommandAnswer | Promise<CommandAnswer>): Promise<void> => {
+    isBusy = true;
+    const { lines } = await answer;
+    isBusy = false;
+    output.write(CLEAR_LINE);
+    print(output, lines);
+    editor.setPrompt(session.prompt());
+    if (!isClosed) editor.prompt(true);
+  };
+  try {
+    await show(session.enterHandler() ?? { lines: [] });
+    for await (const line of typed) {
+      const answer = await callFromEventLoop(() => (line.trim() === '' ? session.repeat() : session.execute(line)));
+      if (answer.isEnd) break;
+      await show(answer.later ?? answer);
+    }
+  } finally {
+    editor.close();
+  }
   return 0;
 }
 
@@ -130,13 +104,4 @@ async function runScript(session: DebugSession, input: Readable, output: Writabl
 
 function print(output: Writable, lines: readonly string[]): void {
   if (lines.length > 0) output.write(`${lines.join('\n')}\n`);
-}
-
-function isTty(stream: Readable | Writable): boolean {
-  return (stream as { isTTY?: boolean }).isTTY === true;
-}
-
-function terminalWidth(output: Writable): number {
-  const { columns = 0 } = output as { columns?: number };
-  return columns === 0 ? DEFAULT_WIDTH : Math.max(60, columns);
 }

@@ -3,7 +3,8 @@ import { findFaultDefinition, type Fault, type ReportedViolation, type TraceLine
 import type { EventMoment, RunActivity, RunCall } from '../../src/model/run-activity.ts';
 import { inWords } from '../../src/model/run-event.ts';
 import type { RunNodes } from '../../src/model/run-nodes.ts';
-import { listFacts, type FactsOfRun } from '../../src/story/facts/facts.ts';
+import type { FactsOfRun } from '../../src/story/facts/facts.ts';
+import { listFacts } from '../../src/story/facts/list-facts.ts';
 import type { ComposedStory } from '../../src/story/compose-story.ts';
 
 const NODES = ['app', 'db', 'other'];
@@ -56,7 +57,7 @@ export function runOf({ trace = [], violation, blackBoxes = [], ...given }: Happ
   const activity = { calls: [], output: [], crashes: [], exits: [], ...given };
   const events = [...new Set([...trace.map(({ i }) => i), 100])].map((index) => {
     const [header = traced(index, 'timer'), ...lines] = trace.filter(({ i }) => i === index);
-    return { index, atMicros: header.atMicros, header, lines };
+    return { header, lines };
   });
   const nodes = {
     blackBoxes,

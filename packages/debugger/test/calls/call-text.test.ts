@@ -31,14 +31,14 @@ const { activity } = run;
 function type(line: string, position: number, model = run): string[] {
   const [name, ...words] = line.split(' ');
   const context = { cursor: { model, position }, style } as unknown as CommandContext;
-  return CALLS.find(({ names }) => names.includes(name!))!.run(context, words, line) as string[];
+  return CALLS.find(({ usage }) => usage.startsWith(`${name} `))!.run(context, words, line) as string[];
 }
 
 describe('the terminal', () => {
   it('lists the calls up to the violation, within its width', () => {
     expect(type('calls', 3)).toMatchInlineSnapshot(`
       [
-        "  id   event  nodes      call                               outcome     took",
+        "  id   start  nodes      call                               outcome     took",
         "  c1   #1     app -> db  POST /orders                       200         500.0 ms",
         "> c3   #3     db         write orders                       ok",
         "  c4!  #4     app -> db  GET /xxxxxxxxxxxxxxxxxxxxxxxxxxx…  ECONNRESET  100.0 ms",
@@ -123,10 +123,10 @@ it('describes both the arrival and the completion of a request', () => {
     call(3, 'GET /b', { ...failed(4), arrival: undefined }),
     call(5, 'raw', { replies: 'unknown' }),
   ];
-  expect(calls.flatMap(describeCall).map(({ text, gist }) => `${gist.kind}: ${text}`)).toEqual([
-    'request GET: db receives GET /a from app',
-    'reply 200: app receives 200 from db for GET /a',
-    'no-reply: app gets no response to GET /b from db: ECONNRESET',
+  expect(calls.flatMap(describeCall).map(({ text }) => text)).toEqual([
+    'db receives GET /a from app',
+    'app receives 200 from db for GET /a',
+    'app gets no response to GET /b from db: ECONNRESET',
   ]);
 });
 

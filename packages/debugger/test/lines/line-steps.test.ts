@@ -5,7 +5,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { targetOfFailure, traceHandlers, type DebugTarget } from '../../src/index.ts';
 import type { Direction, StepKind } from '../../src/lines/line-types.ts';
 import { briefOf } from '../../src/lines/values.ts';
-import { openSession } from '../../src/session/open-session.ts';
+import { DebugSession } from '../../src/session/debug-session.ts';
 import { runScript } from '../support/debug-script.ts';
 import { Editor } from '../support/editor.ts';
 import { EmulatedTerminal } from '../support/emulated-terminal.ts';
@@ -73,7 +73,7 @@ it('copies only the visible parts of a traced value, without changing its text',
 });
 
 describe('a step', () => {
-  const { cursor, lines } = openSession(target, false, () => 100);
+  const { cursor, lines } = new DebugSession(target, false, () => 100);
   afterAll(() => lines.close());
   const position = (): string => `#${cursor.position}:${cursor.stop?.line}`;
 

@@ -62,7 +62,8 @@ export function describeData(value: unknown): string {
   return text.length <= MAX_LENGTH ? text : `${text.slice(0, MAX_LENGTH)}…`;
 }
 
-/** Formats an operation, as in `book seat "a" guest "Ada"`. */
+/** Formats an operation, as in `book(seat: "a", guest: "Ada")`. */
 export function describeOperation({ type, ...fields }: { readonly type: string }): string {
-  return [type, ...Object.entries(fields).map(([name, value]) => `${name} ${describeData(value)}`)].join(' ');
+  const named = Object.entries(fields).map(([name, value]) => `${name}: ${describeData(value)}`);
+  return `${type}(${named.join(', ')})`;
 }

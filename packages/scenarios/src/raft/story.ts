@@ -179,7 +179,7 @@ function nameMessage(message: RaftMessage): string | undefined {
     case 'append-entries': {
       const first = message.prevLogIndex + 1;
       const last = message.prevLogIndex + message.entries.length;
-      if (last < first) return `heartbeat of term ${message.term}`;
+      if (last < first) return `heartbeat for term ${message.term}`;
       return first === last ? `entry ${first}` : `entries ${first} to ${last}`;
     }
     case 'install-snapshot':

@@ -103,7 +103,9 @@ describe('a faulty machine', () => {
   });
 
   it('is caught reading the clock', () => {
-    expect(violationOf(withPut(() => Date.now()))?.seen).toMatch(/put key .* is not deterministic: it calls Date\.now/);
+    expect(violationOf(withPut(() => Date.now()))?.seen).toMatch(
+      /put\(key: .*\) is not deterministic: it calls Date\.now/,
+    );
   });
 
   it('is caught keeping a counter outside its state', () => {
@@ -133,14 +135,14 @@ describe('a faulty machine', () => {
 
   it('is caught changing its state during a read', () => {
     const { seen } = violationOf(scenarioOf({ read: { get: ({ values }) => void values.set('reads', 1) } }))!;
-    expect(seen).toMatch(/the read get key "." changes state\.values\.get\("reads"\) from undefined to 1/);
+    expect(seen).toMatch(/the read get\(key: "."\) changes state\.values\.get\("reads"\) from undefined to 1/);
   });
 
   it('is reported with the operation that threw', () => {
     const scenario = withPut(() => {
       throw new RangeError('full');
     });
-    expect(violationOf(scenario)?.seen).toMatch(/put key .* throws RangeError: full\. Every server crashes/);
+    expect(violationOf(scenario)?.seen).toMatch(/put\(key: .*\) throws RangeError: full\. Every server crashes/);
   });
 
   it('is reported with the value that is not plain data', () => {

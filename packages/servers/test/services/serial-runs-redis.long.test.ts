@@ -26,7 +26,7 @@ it('finds a race between two instances across SQLite, Redis and email, and shows
   const { violation, story } = await callFromEventLoop(() => withStory(club.double, failureOf(club.double, report)!));
   expect(violation.title).toContain('mutation join twice at once (club.members, mail.mails, redis.joins:*)');
   expect(story!.overlap!.join('\n')).toMatch(
-    /^the first: EXISTS.*club.mjs:\d+.*\nthe second: EXISTS.*INCR.*\nthe first: INCR/,
+    /^the first \w+ \w+ EXISTS.*club.mjs:\d+.*\nthe second \w+ \w+ EXISTS.*INCR.*\nthe first \w+ \w+ INCR/,
   );
   expect(JSON.stringify(report.plan)).not.toContain('correct-horse');
 });

@@ -1,14 +1,13 @@
 /** Labels TCP segments and UDP datagrams for reports. Calls and console output are described from the trace instead. */
 import type { Datagram, ProcessState, Segment } from '@barksim/processes';
-import { STREAM_PIECES, type Narrator, type SentenceWithGist } from '@barksim/sim-core';
+import { STREAM_PIECES, type Narrator } from '@barksim/sim-core';
 import { namePacket } from '@barksim/wire';
 
 /** Matches text that has no control characters and ends partway through a UTF-8 character. */
 const ENDS_INSIDE_CHARACTER = /^[\t\n\r -~\x80-\xF4]*(?:[\xC2-\xF4]|[\xE0-\xF4][\x80-\xBF]|[\xF0-\xF4][\x80-\xBF]{2})$/;
 
 export const processNarrator: Narrator<ProcessState, Segment | Datagram> = {
-  event: ({ node, hasBooted }): SentenceWithGist[] =>
-    hasBooted ? [{ text: `${node} restarts`, importance: 3, gist: { kind: 'restart' } }] : [],
+  event: ({ node, hasBooted }) => (hasBooted ? [{ text: `${node} restarts`, importance: 3 }] : []),
   message(sent) {
     if (sent.type === 'udp') return sent.type;
     return nameSegment(sent) ?? (sent.type === 'syn' ? 'connection request' : sent.type);

@@ -131,7 +131,6 @@ function labelOf({ place, label }: ChartBar): string {
 
 function drawBar(bar: ChartBar, x: number, end: number, y: number, statesMet: readonly string[]): string {
   const width = Math.max(10, end - x - 3);
-  const isOpen = bar.to === Infinity;
   const states =
     bar.stateBefore === undefined
       ? ''
@@ -143,9 +142,7 @@ function drawBar(bar: ChartBar, x: number, end: number, y: number, statesMet: re
   const why = bar.role === 'blocked' ? `\ndoes not fit into any legal order${met}` : '';
   const room = Math.max(1, Math.floor((width - 8) / LETTER_WIDTH));
   const text = shortened(labelOf(bar), room);
-  const classes = ['bar', bar.role, bar.isWitness ? 'witness' : '', isOpen ? 'pending' : '']
-    .filter((name) => name !== '')
-    .join(' ');
+  const classes = `bar ${bar.role}${bar.isWitness ? ' witness' : ''}${bar.to === Infinity ? ' pending' : ''}`;
   const detail = escapeMarkup(`${bar.text}${states}${why}`);
   const box = `<rect x="${x.toFixed(1)}" y="${y}" width="${width.toFixed(1)}" height="20" rx="4"/>`;
   const label = `<text x="${(x + 5).toFixed(1)}" y="${y + 14}">${escapeMarkup(text)}</text>`;

@@ -1,4 +1,5 @@
 /** Relabels the events and arrows in a run's diagram, so that they describe requests rather than raw packets. */
+import { addToGroup } from '@barksim/checkers/internal';
 import {
   shortened,
   type EventSentence,
@@ -19,7 +20,7 @@ export function withCallNames(run: RunOverview): RunOverview {
     const { node, target, start, arrival, end } = call;
     const title = shortened(call.title, MAX_TITLE);
     const addSentence = (index: number, subject: string, text: string): void => {
-      sentences.set(index, [...(sentences.get(index) ?? []), { node: subject, text, call: call.id }]);
+      addToGroup(sentences, index, { node: subject, text, call: call.id });
     };
     if (call.isLocal === true) {
       addSentence(start.eventIndex, node, `${node}: ${title}`);

@@ -1,7 +1,8 @@
 /** The side pane, which shows the selected event's state changes, causes and message, and the resulting node state. */
-import type { JSX } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import type { OverviewEvent } from '@barksim/debugger';
 import { formatMicros } from '@barksim/sim-core';
+import { ListButton, replaceMatches, Titled } from './controls.tsx';
 import { ViolationDetails } from './grids/violation-details.tsx';
 import { HandlerCode } from './handler/handler-code.tsx';
 import { textOf } from './rows.ts';
@@ -33,17 +34,12 @@ export function Details({ state }: { state: PageState }): JSX.Element {
       <h2>{withWholeArrows(textOf(event, isService) || (violation?.seen ?? ''))}</h2>
       <p class="meta">{isService ? position : `${position}: ${nameEvent(event)}`}</p>
       <SourceExcerpt state={state} />
-      {isLogViolation && <ViolationDetails state={state} violation={violation} />}
+      {isLogViolation && <ViolationDetails state={state} />}
       <DamagedFiles state={state} />
       <HandlerCode key={event.index} state={state} eventIndex={event.index} />
       {call !== undefined && <CallDetails state={state} call={call} />}
       {state.canBranch && <WhatIf state={state} event={event} />}
-      {output !== '' && (
-        <>
-          <h3>Output</h3>
-          <pre>{output}</pre>
-        </>
-      )}
+      <Titled title="Output">{output !== '' && <pre>{output}</pre>}</Titled>
       <CallsInProgress state={state} />
       {isService ? (
         <details>
@@ -58,90 +54,53 @@ export function Details({ state }: { state: PageState }): JSX.Element {
 }
 
 /** Prevents the browser from breaking a line in the middle of `->`. */
-function withWholeArrows(text: string): (string | JSX.Element)[] {
-  return text.split(/(->)/).map((part, at) =>
-    at % 2 === 0 ? (
-      part
-    ) : (
-      <span key={at} class="word">
-        {part}
-      </span>
-    ),
-  );
+function withWholeArrows(text: string): ComponentChildren {
+  return replaceMatches(text, /(->)/, (arrow) => <span class="word">{arrow}</span>);
 }
 
 /** Shows the event's low-level details, such as state changes, payload and disk contents. */
-function Internals({ state, event }: { state: PageState; event: OverviewEvent }): JSX.Element {
+function Internals({ state, event }: { state: PageState; event: OverviewEvent }): JSX.Element | null {
   const { events, nodeNames } = state.run.value;
-  const details = state.details.value?.index === event.index ? state.details.value : undefined;
-  const name = event.node;
+  if (state.details.value?.index !== event.index) return null;
+  const { changes, reasons, nodes, payload, state: nodeState, disk } = state.details.value;
   const textAt = (index: number): string => {
     const earlier = events[index - events[0]!.index];
     return earlier === undefined ? '' : textOf(earlier).replaceAll('\n', '; ');
   };
+  const changeRows = changes.map(({ path, before, after }) => (
+    <tr key={path}>
+      <th scope="row">{path}</th>
+      <td>
+        {before !== undefined && <del>{before}</del>} {after !== undefined && <ins>{after}</ins>}
+      </td>
+    </tr>
+  ));
+  const reasonItems = reasons.map(({ index, relation }) => (
+    <ListButton key={index} onClick={() => state.goTo(index)}>
+      <b>{`#${index}`}</b> {textAt(index)} <small>{relation}</small>
+    </ListButton>
+  ));
+  const nodeItems = nodes.map((text, node) => (
+    <li key={node} hidden={text === ''}>
+      <b>{nodeNames[node]}</b> {text}
+    </li>
+  ));
   return (
     <>
-      {details !== undefined && details.changes.length > 0 && (
-        <>
-          <h3>{`Changes in ${name}`}</h3>
+      <Titled title={`Changes in ${event.node}`}>
+        {changes.length > 0 && (
           <table>
-            <tbody>
-              {details.changes.map(({ path, before, after }) => (
-                <tr key={path}>
-                  <th scope="row">{path}</th>
-                  <td>
-                    {before !== undefined && <del>{before}</del>} {after !== undefined && <ins>{after}</ins>}
-                  </td>
-                </tr>
-              ))}
-            </tbody>
+            <tbody>{changeRows}</tbody>
           </table>
-        </>
-      )}
-      {details !== undefined && details.reasons.length > 0 && (
-        <>
-          <h3>Depends on</h3>
-          <ul>
-            {details.reasons.map(({ index, relation }) => (
-              <li key={index}>
-                <button type="button" onClick={() => state.goTo(index)}>
-                  <b>{`#${index}`}</b> {textAt(index)} <small>{relation}</small>
-                </button>
-              </li>
-            ))}
-          </ul>
-        </>
-      )}
-      {details?.nodes.some((text) => text !== '') === true && (
-        <>
-          <h3>Nodes</h3>
-          <ul>
-            {details.nodes.map((text, node) => (
-              <li key={node} hidden={text === ''}>
-                <b>{nodeNames[node]}</b> {text}
-              </li>
-            ))}
-          </ul>
-        </>
-      )}
-      {details?.payload !== undefined && (
-        <>
-          <h3>{event.kind === 'message' ? 'Message' : 'Data'}</h3>
-          <Fields value={details.payload} />
-        </>
-      )}
-      {details?.state !== undefined && (
-        <>
-          <h3>{`${name} state`}</h3>
-          <Fields value={details.state} />
-        </>
-      )}
-      {details !== undefined && details.disk.length > 1 && (
-        <>
-          <h3>{`${name} disk`}</h3>
-          <pre>{details.disk.join('\n')}</pre>
-        </>
-      )}
+        )}
+      </Titled>
+      <Titled title="Depends on">{reasons.length > 0 && <ul>{reasonItems}</ul>}</Titled>
+      <Titled title="Nodes">{nodes.some((text) => text !== '') && <ul>{nodeItems}</ul>}</Titled>
+      <Titled title={event.kind === 'message' ? 'Message' : 'Data'}>
+        {payload !== undefined && <Fields value={payload} />}
+      </Titled>
+      <Titled title={`${event.node} state`}>{nodeState !== undefined && <Fields value={nodeState} />}</Titled>
+      <Titled title={`${event.node} disk`}>{disk.length > 1 && <pre>{disk.join('\n')}</pre>}</Titled>
     </>
   );
 }

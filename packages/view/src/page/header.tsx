@@ -1,5 +1,8 @@
 /** The page header, which contains the verdict and the controls. */
+import { counted } from '@barksim/sim-core';
 import type { JSX } from 'preact';
+import { Switch } from './controls.tsx';
+import { showHelp } from './help.tsx';
 import type { Level } from './rows.ts';
 import type { PageState } from './state.ts';
 
@@ -9,10 +12,9 @@ interface HeaderProps {
   readonly state: PageState;
   readonly isDark: boolean;
   readonly onTheme: () => void;
-  readonly onHelp: () => void;
 }
 
-export function Header({ state, isDark, onTheme, onHelp }: HeaderProps): JSX.Element {
+export function Header({ state, isDark, onTheme }: HeaderProps): JSX.Element {
   const { source, sentence, open } = state.tab.value;
   const tabs = state.tabs.value;
   return (
@@ -24,8 +26,12 @@ export function Header({ state, isDark, onTheme, onHelp }: HeaderProps): JSX.Ele
       <div class="controls">
         {tabs.length > 1 && (
           <Switch
+            look="switch"
             label="Run"
-            options={tabs.map(({ title, events }) => ({ title, note: `${events.toLocaleString('en')} events` }))}
+            options={tabs.map(({ title, events }) => [
+              `${title} `,
+              <small key={title}>{counted(events, 'event')}</small>,
+            ])}
             chosen={state.activeTab.value}
             onChoose={(position) => void state.openTab(position)}
           />
@@ -36,7 +42,7 @@ export function Header({ state, isDark, onTheme, onHelp }: HeaderProps): JSX.Ele
           {isDark ? 'Light' : 'Dark'}
         </button>
         {open !== undefined && (
-          <button type="button" class="quiet" onClick={onHelp}>
+          <button type="button" class="quiet" onClick={showHelp}>
             Keys
           </button>
         )}
@@ -103,8 +109,9 @@ function RunControls({ state }: { state: PageState }): JSX.Element {
         </button>
       </div>
       <Switch
+        look="switch"
         label="Events"
-        options={Object.values(LEVELS).map((title) => ({ title }))}
+        options={Object.values(LEVELS)}
         chosen={Object.keys(LEVELS).indexOf(state.level.value)}
         onChoose={(position) => state.setLevel(Object.keys(LEVELS)[position] as Level)}
       />
@@ -128,24 +135,5 @@ function RunControls({ state }: { state: PageState }): JSX.Element {
         </button>
       )}
     </>
-  );
-}
-
-interface SwitchProps {
-  readonly label: string;
-  readonly options: readonly { readonly title: string; readonly note?: string }[];
-  readonly chosen: number;
-  readonly onChoose: (position: number) => void;
-}
-
-function Switch({ label, options, chosen, onChoose }: SwitchProps): JSX.Element {
-  return (
-    <div class="switch" role="group" aria-label={label}>
-      {options.map(({ title, note }, position) => (
-        <button key={position} type="button" aria-pressed={position === chosen} onClick={() => onChoose(position)}>
-          {title} {note !== undefined && <small>{note}</small>}
-        </button>
-      ))}
-    </div>
   );
 }

@@ -1,5 +1,5 @@
 /** The keyboard shortcuts, and the dialog that lists them. */
-import type { JSX, RefObject } from 'preact';
+import type { JSX } from 'preact';
 import type { PageState } from './state.ts';
 
 interface Key {
@@ -20,7 +20,7 @@ const KEYS: readonly Key[] = [
   { keys: ['1'], meaning: 'show the story', press: (state) => state.setLevel('story') },
   { keys: ['2'], meaning: 'show the story and its causes', press: (state) => state.setLevel('causes') },
   { keys: ['3'], meaning: 'show everything', press: (state) => state.setLevel('all') },
-  { keys: ['?'], meaning: 'show these shortcuts', press: () => document.querySelector('dialog')?.showModal() },
+  { keys: ['?'], meaning: 'show these shortcuts', press: showHelp },
   {
     keys: ['/'],
     meaning: 'search; Enter selects the next match',
@@ -39,15 +39,13 @@ export function keysOf(state: PageState): readonly Key[] {
 
 const NAMES: Readonly<Record<string, string>> = { ArrowDown: '↓', ArrowUp: '↑', ArrowLeft: '←', ArrowRight: '→' };
 
-export function Help({
-  state,
-  dialog,
-}: {
-  state: PageState;
-  dialog: RefObject<HTMLDialogElement | null>;
-}): JSX.Element {
+export function showHelp(): void {
+  document.querySelector('dialog')?.showModal();
+}
+
+export function Help({ state }: { state: PageState }): JSX.Element {
   return (
-    <dialog ref={dialog} aria-label="Keys">
+    <dialog aria-label="Keys">
       <dl>
         {keysOf(state).map(({ keys, meaning }) => (
           <div key={meaning}>

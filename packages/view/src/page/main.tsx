@@ -1,7 +1,6 @@
 /** The run page's entry point. It starts the simulator and renders the run. */
 import { effect, signal } from '@preact/signals';
 import { render, type JSX } from 'preact';
-import { useRef } from 'preact/hooks';
 import { Details } from './details.tsx';
 import { FieldGrid } from './grids/field-grid.tsx';
 import { HoldingsGrid } from './grids/holdings-grid.tsx';
@@ -24,22 +23,16 @@ const systemTheme = matchMedia('(prefers-color-scheme: dark)');
 const isDark = signal(systemTheme.matches);
 
 function setTheme(dark: boolean): void {
-  document.documentElement.dataset['theme'] = dark ? 'dark' : 'light';
+  document.documentElement.style.colorScheme = dark ? 'dark' : 'light';
   isDark.value = dark;
   palette.value = readPalette();
 }
 
 function App({ state }: { state: PageState }): JSX.Element {
-  const help = useRef<HTMLDialogElement>(null);
   const { source, different } = state.tab.value;
   return (
     <>
-      <Header
-        state={state}
-        isDark={isDark.value}
-        onTheme={() => setTheme(!isDark.value)}
-        onHelp={() => help.current?.showModal()}
-      />
+      <Header state={state} isDark={isDark.value} onTheme={() => setTheme(!isDark.value)} />
       {different !== undefined ? (
         <SavedStory saved={source.saved} run={different} />
       ) : (
@@ -60,7 +53,7 @@ function App({ state }: { state: PageState }): JSX.Element {
           </footer>
         </>
       )}
-      <Help state={state} dialog={help} />
+      <Help state={state} />
     </>
   );
 }

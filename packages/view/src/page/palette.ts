@@ -2,27 +2,18 @@
 
 export const FONT = 'Inter, system-ui, "Segoe UI", "Noto Sans", sans-serif';
 
-const NAMES = [
-  'paper',
-  'ink',
-  'soft',
-  'faint',
-  'line',
-  'accent',
-  'busy',
-  'bad',
-  'good',
-  'fault',
-  'side0',
-  'side1',
-  'side2',
-] as const;
+const NAMES = ['paper', 'ink', 'soft', 'faint', 'line', 'accent', 'busy', 'bad', 'fault'] as const;
+export const SIDE_COLORS = ['side0', 'side1', 'side2'] as const;
 
-export type PageColors = Readonly<Record<(typeof NAMES)[number], string>>;
+export type PageColors = Readonly<Record<(typeof NAMES | typeof SIDE_COLORS)[number], string>>;
 
 export function readPalette(): PageColors {
-  const style = getComputedStyle(document.documentElement);
-  return Object.fromEntries(NAMES.map((name) => [name, style.getPropertyValue(`--${name}`).trim()])) as PageColors;
+  // A canvas doesn't understand `light-dark()`, so let an invisible element resolve each color.
+  const resolve = (name: string): string => {
+    document.head.style.backgroundColor = `var(--${name})`;
+    return getComputedStyle(document.head).backgroundColor;
+  };
+  return Object.fromEntries([...NAMES, ...SIDE_COLORS].map((name) => [name, resolve(name)])) as PageColors;
 }
 
 /** Resizes a canvas (in CSS pixels) and returns its context, cleared and scaled to the device pixel ratio. */

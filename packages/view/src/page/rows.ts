@@ -1,4 +1,4 @@
-/** Computes the event list's rows. Each row is either a visible event or a gap that stands in for hidden events. */
+/** Computes the event list's rows. Each row is either a visible event or a collapsed range of hidden events. */
 import { counted } from '@barksim/sim-core';
 import { inWords, type OverviewEvent, type RunCall, type RunOverview } from '@barksim/debugger';
 

@@ -1,9 +1,10 @@
 /** The scrolling event list, with one lane per node on the left and event descriptions on the right. */
 import { useComputed, useSignal, useSignalEffect, type ReadonlySignal } from '@preact/signals';
-import type { JSX } from 'preact';
-import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { ComponentChildren, JSX } from 'preact';
+import { useRef } from 'preact/hooks';
 import type { OverviewEvent, RunOverview } from '@barksim/debugger';
 import { formatMicros } from '@barksim/sim-core';
+import { replaceMatches } from './controls.tsx';
 import { classesOf } from './grids/node-table.tsx';
 import { layOutLanes, type LaneLayout } from './lane-layout.ts';
 import { paintLanes } from './paint-lanes.ts';
@@ -23,6 +24,7 @@ import { nameOf } from './service/source.tsx';
 import type { Mark, PageState } from './state.ts';
 import { TextMeasure } from './text-height.ts';
 import { listTransactionLanes, type TransactionLane } from './transaction-lanes.ts';
+import { useSize } from './use-size.ts';
 
 /** Sizes in rem. They must match the style sheet. */
 const TEXT = 0.82;
@@ -37,7 +39,7 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
   /** The run for which the initial scroll position has already been set. */
   const openedRun = useRef<RunOverview | undefined>(undefined);
   const canvas = useRef<HTMLCanvasElement>(null);
-  const size = useSignal({ width: 0, height: 0, rem: 16 });
+  const size = useSize(list);
   const scrollTop = useSignal(0);
   const measures = useComputed(() => {
     const measure = (weight: number, rems: number): TextMeasure =>
@@ -54,15 +56,6 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
     const preferred = storyNodes.map((name) => nodeNames.indexOf(name));
     return layOutLanes(size.value, nameWidths, state.isAboutCalls.value && !hasRoles, preferred);
   });
-  const marksOf = ({ index }: OverviewEvent): Mark[] =>
-    state.marks.value.filter(({ eventIndex }) => eventIndex === index);
-  const shownText = (event: OverviewEvent): string => {
-    const level = state.level.value;
-    const words = state.words.value;
-    // "Look here" may point at the start of a call that the story only describes on arrival. Show just the marker.
-    const isOnlyMarked = level === 'story' && words.length === 0 && !event.story && marksOf(event).length > 0;
-    return isOnlyMarked ? '' : rowTextOf(event, level, words);
-  };
   const rows = useComputed((): readonly Row[] => {
     const { rem, room } = layout.value;
     const { events, violation } = state.run.value;
@@ -72,8 +65,8 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
         event.index === violation?.eventIndex
           ? measures.value.violation.countLines(`Violation: ${violation.seen}`, room)
           : 0;
-      const text = shownText(event);
-      const lines = (text === '' ? 0 : measures.value.text.countLines(text, room)) + marksOf(event).length + end;
+      const text = shownText(state, event);
+      const lines = (text === '' ? 0 : measures.value.text.countLines(text, room)) + marksOf(state, event).length + end;
       return (lines * LINE + 2 * ROW_PADDING) * rem;
     };
     return arrangeRows(state.isShown.value, heightOf, GAP * rem);
@@ -83,18 +76,6 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
     const last = findLastAtMost(rows.value, scrollTop.value + layout.value.height, ({ top }) => top);
     return rows.value.slice(Math.max(0, first - OVERSCAN_ROWS), last + 1 + OVERSCAN_ROWS);
   });
-
-  useLayoutEffect(() => {
-    const element = list.current!;
-    const update = (): void => {
-      const rem = parseFloat(getComputedStyle(document.documentElement).fontSize);
-      size.value = { width: element.clientWidth, height: element.clientHeight, rem };
-    };
-    const observer = new ResizeObserver(update);
-    observer.observe(element);
-    update();
-    return () => observer.disconnect();
-  }, []);
 
   useSignalEffect(() => {
     const { width, height, lanes, laneWidths, textLeft, rem } = layout.value;
@@ -143,7 +124,6 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
     });
   });
 
-  const { events, violation } = state.run.value;
   return (
     <div
       id="events"
@@ -160,40 +140,10 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
       <NodeHeads state={state} layout={layout.value} transactions={transactions.value} />
       <canvas ref={canvas} aria-hidden="true" />
       <div class="rows" style={pixels({ height: listHeightOf(rows.value, layout.value.height) })}>
-        {visible.value.map((row) =>
-          row.isGap ? (
-            <div
-              key={`gap ${row.first}`}
-              class="gap"
-              role="option"
-              aria-selected="false"
-              style={pixels({ top: row.top, height: row.height, 'padding-left': layout.value.textLeft })}
-              title="Show these events"
-              onClick={() => state.openGap(row.first, row.last)}
-            >
-              <small>{`+${(row.last - row.first + 1).toLocaleString('en')}`}</small>
-              <span>
-                {state.isService.value
-                  ? describeServiceGap(events, row, state.service.items.value.calls)
-                  : describeGap(events, row)}
-              </span>
-            </div>
-          ) : (
-            <EventRow
-              key={row.first}
-              row={row}
-              event={events[row.first]!}
-              isSelected={row.first === state.selected.value}
-              text={shownText(events[row.first]!)}
-              violation={events[row.first]!.index === violation?.eventIndex ? violation.seen : undefined}
-              marks={marksOf(events[row.first]!)}
-              layout={layout.value}
-              measures={measures.value}
-              onSelect={() => state.select(row.first)}
-              onEvent={(index) => state.goTo(index)}
-            />
-          ),
-        )}
+        {visible.value.map((row) => {
+          const ListRow = row.isGap ? GapRow : EventRow;
+          return <ListRow key={row.first} state={state} row={row} layout={layout.value} measures={measures.value} />;
+        })}
       </div>
     </div>
   );
@@ -205,32 +155,48 @@ function pixels(sizes: Readonly<Record<string, number>>): string {
     .join('; ');
 }
 
-interface EventRowProps {
-  readonly row: Row;
-  readonly event: OverviewEvent;
-  readonly isSelected: boolean;
-  readonly text: string;
-  readonly violation: string | undefined;
-  readonly marks: readonly Mark[];
-  readonly layout: LaneLayout;
-  readonly measures: { readonly text: TextMeasure; readonly violation: TextMeasure };
-  readonly onSelect: () => void;
-  readonly onEvent: (index: number) => void;
+function marksOf(state: PageState, { index }: OverviewEvent): Mark[] {
+  return state.marks.value.filter(({ eventIndex }) => eventIndex === index);
 }
 
-function EventRow({
-  row,
-  event,
-  isSelected,
-  text,
-  violation,
-  marks,
-  layout: { textLeft, room },
-  measures,
-  onSelect,
-  onEvent,
-}: EventRowProps): JSX.Element {
+function shownText(state: PageState, event: OverviewEvent): string {
+  const level = state.level.value;
+  const words = state.words.value;
+  // "Look here" may point at the start of a call that the story only describes on arrival. Show just the marker.
+  const isOnlyMarked = level === 'story' && words.length === 0 && !event.story && marksOf(state, event).length > 0;
+  return isOnlyMarked ? '' : rowTextOf(event, level, words);
+}
+
+interface RowProps {
+  readonly state: PageState;
+  readonly row: Row;
+  readonly layout: LaneLayout;
+  readonly measures: { readonly text: TextMeasure; readonly violation: TextMeasure };
+}
+
+function GapRow({ state, row, layout }: RowProps): JSX.Element {
+  const { events, activity } = state.run.value;
+  return (
+    <div
+      class="gap"
+      role="option"
+      aria-selected="false"
+      style={pixels({ top: row.top, height: row.height, 'padding-left': layout.textLeft })}
+      title="Show these events"
+      onClick={() => state.openGap(row.first, row.last)}
+    >
+      <small>{`+${(row.last - row.first + 1).toLocaleString('en')}`}</small>
+      <span>{state.isService.value ? describeServiceGap(events, row, activity.calls) : describeGap(events, row)}</span>
+    </div>
+  );
+}
+
+function EventRow({ state, row, layout: { textLeft, room }, measures }: RowProps): JSX.Element {
+  const run = state.run.value;
+  const event = run.events[row.first]!;
   const { index, atMicros, story } = event;
+  const violation = index === run.violation?.eventIndex ? run.violation.seen : undefined;
+  const marks = marksOf(state, event);
   const classes = classesOf({
     event: true,
     minor: event.isMinor && story === undefined,
@@ -238,22 +204,30 @@ function EventRow({
     marked: marks.length > 0,
     violation: violation !== undefined,
   });
-  // Wrap each word in a span. Otherwise the browser would break at hyphens and brackets, unlike `TextMeasure`.
-  const wordClass = (word: string, measure: TextMeasure): string => (measure.widthOf(word) > room ? 'broken' : 'word');
-  const words = (sentences: string, measure: TextMeasure): JSX.Element[] =>
-    sentences.split(/([^ \n]+)/).map((part, at) => (
-      <span key={at} class={at % 2 === 0 ? undefined : wordClass(part, measure)}>
-        <LinkedText text={part} onEvent={onEvent} />
+  const linkTo = (reference: string): JSX.Element => {
+    const follow = (click: MouseEvent): void => {
+      click.stopPropagation();
+      state.goTo(Number(reference.slice(1)));
+    };
+    return (
+      <span class="link" onClick={follow}>
+        {reference}
       </span>
+    );
+  };
+  // Wrap each word in a span. Otherwise the browser would break at hyphens and brackets, unlike `TextMeasure`.
+  const words = (sentences: string, measure: TextMeasure): ComponentChildren =>
+    replaceMatches(sentences, /([^ \n]+)/, (word) => (
+      <span class={measure.widthOf(word) > room ? 'broken' : 'word'}>{replaceMatches(word, /(#\d+)/, linkTo)}</span>
     ));
   return (
     <div
       id={`event-${index}`}
       class={classes}
       role="option"
-      aria-selected={isSelected}
+      aria-selected={row.first === state.selected.value}
       style={pixels({ top: row.top, height: row.height, 'padding-left': textLeft })}
-      onClick={onSelect}
+      onClick={() => state.select(row.first)}
     >
       <small>
         <b>{`#${index}`}</b> {formatMicros(atMicros)}
@@ -264,33 +238,9 @@ function EventRow({
           {[node, place ? nameOf(place) : handler && `handler for ${handler}`].filter(Boolean).join(', ')}
         </em>
       ))}
-      {words(text, measures.text)}
+      {words(shownText(state, event), measures.text)}
       {violation !== undefined && <strong>{words(`Violation: ${violation}`, measures.violation)}</strong>}
     </div>
-  );
-}
-
-/** Turns event references such as `#19` into links. */
-function LinkedText({ text, onEvent }: { text: string; onEvent: (index: number) => void }): JSX.Element {
-  return (
-    <>
-      {text.split(/(#\d+)/).map((part, position) =>
-        position % 2 === 0 ? (
-          part
-        ) : (
-          <span
-            key={position}
-            class="link"
-            onClick={(event) => {
-              event.stopPropagation();
-              onEvent(Number(part.slice(1)));
-            }}
-          >
-            {part}
-          </span>
-        ),
-      )}
-    </>
   );
 }
 
@@ -305,36 +255,21 @@ function NodeHeads({ state, layout, transactions }: NodeHeadsProps): JSX.Element
   const { nodeNames, phases } = state.run.value;
   const { lanes, laneWidths, step, heads } = layout;
   const index = state.event.value?.index ?? 0;
+  const ofNodes = nodeNames.map((name, node) => {
+    const { kind = '' } = phases[node]![findLastAtMost(phases[node]!, index, ({ since }) => since)] ?? {};
+    const status = state.details.value?.nodes[node]?.split(/[,;]/, 1)[0] ?? '';
+    return { label: name, title: status === '' ? name : `${name}: ${status}`, kind, status };
+  });
+  const ofTransactions = transactions.map(({ name, label }) => ({ label, title: name, kind: '', status: '' }));
   return (
     <div class={`heads ${heads}`} aria-hidden="true">
-      {nodeNames.map((name, node) => {
-        if (laneWidths[node]! < step) return null;
-        const phase = phases[node]![findLastAtMost(phases[node]!, index, ({ since }) => since)];
-        const text = state.details.value?.nodes[node]?.split(/[,;]/, 1)[0] ?? '';
-        return (
-          <div
-            key={name}
-            class={`head ${phase?.kind}`}
-            style={pixels({ left: lanes[node]!, width: step })}
-            title={text === '' ? name : `${name}: ${text}`}
-          >
-            {name}
-            {heads === 'described' && <small>{text}</small>}
+      {[...ofNodes, ...ofTransactions].map(({ label, title, kind, status }, lane) =>
+        laneWidths[lane]! < step ? null : (
+          <div key={lane} class={`head ${kind}`} style={pixels({ left: lanes[lane]!, width: step })} title={title}>
+            {label}
+            {heads === 'described' && <small>{status}</small>}
           </div>
-        );
-      })}
-      {transactions.map(
-        ({ name, label }, at) =>
-          laneWidths[nodeNames.length + at] === step && (
-            <div
-              key={name}
-              class="head"
-              style={pixels({ left: lanes[nodeNames.length + at]!, width: step })}
-              title={name}
-            >
-              {label}
-            </div>
-          ),
+        ),
       )}
     </div>
   );

@@ -8,7 +8,7 @@ import { paintStrip, STRIP_LEFT, STRIP_RIGHT, stripHeight } from './paint-strip.
 import { prepareCanvas, type PageColors } from './palette.ts';
 import { findLastAtMost } from './rows.ts';
 import type { PageState } from './state.ts';
-import { useWidth } from './use-width.ts';
+import { useSize } from './use-size.ts';
 
 const MIN_SPAN_MICROS = 200;
 const ZOOM_SPEED = 0.002;
@@ -31,7 +31,8 @@ export function RunStrip({ state, palette }: { state: PageState; palette: Readon
   const canvas = useRef<HTMLCanvasElement>(null);
   const cursor = useRef<HTMLDivElement>(null);
   const strip = useRef<HTMLDivElement>(null);
-  const width = useWidth(strip);
+  const size = useSize(strip);
+  const width = useComputed(() => size.value.width);
   /** The visible time range, or null if the user hasn't zoomed. */
   const zoom = useSignal<TimeSpan | null>(null);
   // A final check may keep retrying for minutes, so stop at the violation unless a later event is selected.

@@ -1,7 +1,7 @@
 /** Identifies the sides of a partition. Each side has a letter, so that the page doesn't rely on color alone. */
 import type { NetworkSplit, RunOverview } from '@barksim/debugger';
+import { SIDE_COLORS, type PageColors } from './palette.ts';
 
-const SIDE_COLORS = 3;
 const WHOLE: NetworkSplit = { since: 0, sides: [], cuts: [] };
 
 /** Returns how the network is partitioned after the given event. */
@@ -19,8 +19,8 @@ export function letterOf(side: number): string {
 }
 
 /** Returns a side's color name, which is both a palette key and a CSS class. */
-export function colorOf(side: number): `side${0 | 1 | 2}` {
-  return `side${(side % SIDE_COLORS) as 0 | 1 | 2}`;
+export function colorOf(side: number): keyof PageColors {
+  return SIDE_COLORS[side % SIDE_COLORS.length]!;
 }
 
 /** Whether messages from side `from` to side `to` are blocked. */

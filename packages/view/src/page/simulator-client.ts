@@ -41,11 +41,10 @@ function rejectCall(): Promise<never> {
 export function startSimulator(code: string): SimulatorClient {
   const worker = new Worker(URL.createObjectURL(new Blob([code], { type: 'text/javascript' })));
   const pending = new Map<number, { resolve: (result: any) => void; reject: (error: Error) => void }>();
-  const failAll = (message: string): void => {
+  worker.onerror = ({ message }) => {
     for (const { reject } of pending.values()) reject(new Error(message));
     pending.clear();
   };
-  worker.onerror = ({ message }) => failAll(message);
   worker.onmessage = ({ data: { id, result, error } }: MessageEvent<SimulatorReply>) => {
     const call = pending.get(id);
     pending.delete(id);

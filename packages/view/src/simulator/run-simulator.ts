@@ -1,9 +1,10 @@
 /** Executes runs in the page's web worker. */
 import {
-  DebugCursor,
-  describeDetails,
-  failureIn,
   buildOverview,
+  DebugCursor,
+  describeNodes,
+  detailsOf,
+  failureIn,
   runBranch,
   storyOf,
   type BranchChange,
@@ -68,9 +69,8 @@ class RunSimulator implements Simulator {
 
   branch(run: number, change: BranchChange): OpenBranch {
     const { cursor, origin } = this.#open[run]!;
-    const branch = runBranch(cursor.timeline, change);
-    const { description, sentence, firstDifference } = branch;
-    return { ...this.#add(branch.timeline, origin), description, sentence, firstDifference };
+    const { timeline, ...outcome } = runBranch(cursor.timeline, change);
+    return { ...this.#add(timeline, origin), ...outcome };
   }
 
   save(run: number): FailureFile {
@@ -91,7 +91,10 @@ class RunSimulator implements Simulator {
   describe(run: number, event: number): EventDetails {
     const { cursor, fields } = this.#open[run]!;
     cursor.moveTo(event);
-    return { ...describeDetails(cursor, fields?.ids), ...(fields && { fields: fields.tablesAt(cursor.world) }) };
+    const { model, world } = cursor;
+    const nodes = describeNodes(model, world, cursor.event.header.node);
+    const details = detailsOf(model, nodes, world.secrets.mask, { ids: fields?.ids });
+    return { ...details, ...(fields && { fields: fields.tablesAt(world) }) };
   }
 }
 
@@ -113,8 +116,7 @@ export function serveSimulator(
       if (scenario === undefined) throw new Error(`this page does not include the scenario ${wanted}`);
       simulator = new RunSimulator(scenario);
     }
-    const method = simulator[name] as (...values: readonly unknown[]) => unknown;
-    return method.apply(simulator, [...args]);
+    return Reflect.apply(simulator[name], simulator, args);
   };
   scope.onmessage = ({ data }) => {
     const { id } = data;

@@ -1,5 +1,5 @@
 /** The protocol between the page and the simulator, which runs in a web worker unless the run is precomputed. */
-import type { BranchChange, EventDetails, RunOverview } from '@barksim/debugger';
+import type { Branch, BranchChange, EventDetails, RunOverview } from '@barksim/debugger';
 import type { Failure, Story } from '@barksim/sim-core';
 
 /** A previously executed run, whether it passed or failed. */
@@ -31,14 +31,7 @@ export interface DifferentRun {
   readonly fingerprint: string;
 }
 
-export interface OpenBranch extends OpenRun {
-  /** What was changed from the original run, such as `without n1's vote request for term 2 to n3`. */
-  readonly description: string;
-  /** The description, followed by the outcome, such as `no violation; n2 becomes leader of term 2`. */
-  readonly sentence: string;
-  /** Index of the first event that differs. Undefined if the change has no effect. */
-  readonly firstDifference: number | undefined;
-}
+export interface OpenBranch extends OpenRun, Omit<Branch, 'timeline'> {}
 
 export interface FailureFile {
   readonly name: string;

@@ -94,7 +94,7 @@ function describeProgress(step: Step): void {
   const match = after.matchIndex?.[peer];
   const next = after.nextIndex?.[peer];
   if (previous === undefined || match === undefined) return;
-  const age = received.term < after.term ? `, from a reply of term ${received.term}` : '';
+  const age = received.term < after.term ? `, from a reply for term ${received.term}` : '';
   if (match < previous) {
     step.say(3, `lowers its match index for ${from} from ${previous} to ${match}${age}`);
   } else if (match > previous) {

@@ -160,7 +160,9 @@ function commandsForOthers(terminal: Terminal, report: CampaignReport): string {
 
 function savedFailures({ style }: Terminal, { saved }: CampaignReport): string {
   if (saved.length === 0) return '';
-  const rows = saved.flatMap(({ file, failure }) => (failure ? [[printable(titleOf(failure.violation)), file]] : []));
+  const rows = saved.flatMap(({ savedFile, failure }) =>
+    failure ? [[printable(titleOf(failure.violation)), savedFile]] : [],
+  );
   const title = style.strong('Saved failures');
   if (rows.length === 0) return `${title}: ${saved.length} fixed`;
   return `${title}: ${style.bad(`${rows.length} of ${saved.length} not fixed`)}\n${alignedRows(rows)}`;

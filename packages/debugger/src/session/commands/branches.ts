@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {
-  didYouMean,
+  checkName,
   FAULT_KINDS,
   formatFailure,
   parseMicros,
@@ -11,8 +11,9 @@ import {
   type Timeline,
 } from '@barksim/sim-core';
 import { runBranch } from '../../branches/run-branch.ts';
-import { ChangeError, faultKindOf, type BranchChange } from '../../branches/change.ts';
+import { faultKindOf, type BranchChange } from '../../branches/change.ts';
 import { failureIn } from '../../failure-in.ts';
+import { inColumns } from '../../rendering/columns.ts';
 import { describeEvent } from '../../rendering/trace-lines.ts';
 import { CommandError, type Command, type CommandContext } from '../command.ts';
 import { parseNode } from './inspection.ts';
@@ -20,10 +21,8 @@ import { parseNode } from './inspection.ts';
 const ACTIONS = ['drop', 'delay', 'duplicate', 'fire', 'crash', 'without', 'reseed'] as const;
 
 const branch: Command = {
-  names: ['branch'],
   usage: 'branch <change>',
   maxWords: 2,
-  group: 'branches',
   summary: 'rerun with one change to see what would have happened',
   details: [
     "drop               drop the current event's message, or cancel its timer",
@@ -37,15 +36,10 @@ const branch: Command = {
   ],
   examples: ['branch drop', 'branch delay 200ms', 'branch crash n2'],
   run(context, words) {
-    try {
-      const change = parseChange(context, words);
-      const name = nameBranch(context, change);
-      context.branches.set(name, runBranch(context.cursor.timeline, change));
-      return [describeBranch(context, name)];
-    } catch (error) {
-      if (error instanceof ChangeError) throw new CommandError(error.message);
-      throw error;
-    }
+    const change = parseChange(context, words);
+    const name = nameBranch(context, change);
+    context.branches.set(name, runBranch(context.cursor.timeline, change));
+    return [describeBranch(context, name)];
   },
   complete({ cursor }, words) {
     if (words.length === 1) return ACTIONS;
@@ -57,27 +51,14 @@ const branch: Command = {
 function parseChange(context: CommandContext, [action, detail]: readonly string[]): BranchChange {
   const { cursor } = context;
   const event = cursor.position;
-  switch (action) {
-    case 'drop':
-    case 'duplicate':
-    case 'fire':
-      if (detail !== undefined) throw new CommandError(`unexpected word '${detail}' after ${action}`);
-      return { action, event };
-    case 'delay':
-      return { action, event, delayMicros: parseDelay(detail) };
-    case 'crash':
-      return { action, event, node: parseNode(context, detail).id };
-    case 'without':
-      return { action, fault: findFault(context, detail) };
-    case 'reseed':
-      return { action, event, seed: detail ?? 'other' };
-    default:
-      throw new CommandError(
-        action === undefined
-          ? `missing change: expected one of ${ACTIONS.join(', ')}`
-          : `unknown change '${action}'${didYouMean(action, ACTIONS) || `: expected one of ${ACTIONS.join(', ')}`}`,
-      );
-  }
+  if (action === undefined) throw new CommandError(`missing change: expected one of ${ACTIONS.join(', ')}`);
+  checkName(action, ACTIONS, `change '${action}'`);
+  if (action === 'delay') return { action, event, delayMicros: parseDelay(detail) };
+  if (action === 'crash') return { action, event, node: parseNode(context, detail).id };
+  if (action === 'without') return { action, fault: findFault(context, detail) };
+  if (action === 'reseed') return { action, event, seed: detail ?? 'other' };
+  if (detail !== undefined) throw new CommandError(`unexpected word '${detail}' after ${action}`);
+  return { action: action as 'drop' | 'duplicate' | 'fire', event };
 }
 
 function parseDelay(word = ''): number {
@@ -113,7 +94,7 @@ function findFault({ cursor }: CommandContext, kind: string | undefined): number
 
 /** Names a branch after its change, such as `drop-357`. */
 function nameBranch({ cursor }: CommandContext, change: BranchChange): string {
-  if (change.action === 'crash') return `crash-${cursor.nameOf(change.node)}-${change.event}`;
+  if (change.action === 'crash') return `crash-${cursor.vocabulary.nodes[change.node]}-${change.event}`;
   if (change.action !== 'without') return `${change.action}-${change.event}`;
   if (typeof change.fault === 'string') return `without-${change.fault}`;
   return `without-${cursor.timeline.plan.faults[change.fault]!.kind}-${change.fault}`;
@@ -128,13 +109,8 @@ function describeBranch({ branches, style }: CommandContext, name: string): stri
 }
 
 const branches: Command = {
-  names: ['branches'],
   usage: 'branches',
-  maxWords: 0,
-  group: 'branches',
   summary: 'list all branches',
-  details: [],
-  examples: ['branches'],
   run(context) {
     const names = listBranches(context);
     return names.length === 0
@@ -144,31 +120,22 @@ const branches: Command = {
 };
 
 const compare: Command = {
-  names: ['compare'],
   usage: 'compare <branch> [branch]',
-  maxWords: 2,
-  group: 'branches',
   summary: 'show the first event that differs between a branch and the current run, or between two branches',
-  details: [],
   examples: ['compare drop-357', 'compare drop-357 delay-357'],
   run(context, [left, right]) {
     const first = findBranch(context, left);
     const second = right === undefined ? context.cursor.timeline : findBranch(context, right);
-    const name = right ?? 'run';
     const index = first.firstDifference(second);
     if (index === undefined) return ['All events are the same.'];
-    const width = Math.max(left!.length, name.length);
-    return [
-      `${left!.padEnd(width)}  ${describeAt(context, first, index)}`,
-      `${name.padEnd(width)}  ${describeAt(context, second, index)}`,
+    const rowOf = (name: string, run: Timeline): string[] => [
+      name,
+      index > run.totalEvents ? 'has ended' : describeEvent(run.eventAt(index).header, context.style),
     ];
+    return inColumns([rowOf(left!, first), rowOf(right ?? 'run', second)], '');
   },
   complete: listBranches,
 };
-
-function describeAt({ style }: CommandContext, timeline: Timeline, index: number): string {
-  return index > timeline.totalEvents ? 'has ended' : describeEvent(timeline.eventAt(index).header, style);
-}
 
 function findBranch(context: CommandContext, name: string | undefined): Timeline {
   const found = name === undefined ? undefined : context.branches.get(name);
@@ -179,12 +146,8 @@ function findBranch(context: CommandContext, name: string | undefined): Timeline
 }
 
 const save: Command = {
-  names: ['save'],
   usage: 'save <branch> <file>',
-  maxWords: 2,
-  group: 'branches',
   summary: 'save a failing branch as a failure file',
-  details: [],
   examples: ['save drop-357 drop-357.json'],
   run(context, [name, file]) {
     const failure = failureIn(findBranch(context, name));

@@ -1,5 +1,5 @@
 /** Commands that show the requests, SQL statements and file operations that processes make. */
-import { findMainCall, searchCalls } from '../../model/find-calls.ts';
+import { findCurrentCall, searchCalls } from '../../model/find-calls.ts';
 import type { RunCall } from '../../model/run-activity.ts';
 import { describeCall, tabulateCalls } from '../../calls/call-text.ts';
 import { CommandError, type Command, type CommandContext } from '../command.ts';
@@ -8,9 +8,7 @@ const ROWS_SHOWN = 30;
 const NO_CALLS = 'This run has no calls. Only Node.js processes make them.';
 
 const calls: Command = {
-  names: ['calls'],
   usage: 'calls [word] ...',
-  group: 'inspection',
   summary: 'show the requests, statements and file operations around the current event',
   details: [
     'Pass search terms to list only the calls whose nodes, title, outcome or bodies contain them all.',
@@ -44,10 +42,7 @@ const calls: Command = {
 };
 
 const call: Command = {
-  names: ['call'],
   usage: 'call [id]',
-  maxWords: 1,
-  group: 'inspection',
   summary: "show a call's request, reply and source line",
   details: ["Defaults to the current event's call, or else the most recent call."],
   examples: ['call', 'call c12'],
@@ -55,11 +50,7 @@ const call: Command = {
     const { cursor, style } = context;
     const { activity } = cursor.model;
     if (activity.calls.length === 0) return [NO_CALLS];
-    const shown =
-      id === undefined
-        ? (findMainCall(activity, cursor.position) ??
-          activity.calls.findLast(({ start }) => start.eventIndex <= cursor.position))
-        : parseCall(context, id);
+    const shown = id === undefined ? findCurrentCall(activity, cursor.position) : parseCall(context, id);
     return shown === undefined ? ['No call has started yet.'] : describeCall(shown, activity, style);
   },
 };

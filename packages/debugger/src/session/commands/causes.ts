@@ -1,11 +1,14 @@
 /** Commands that trace an event back to its causes. */
-import { findLastWrite } from '@barksim/sim-core/internal';
+import { findLastWrite, type StatePath } from '@barksim/sim-core/internal';
+import type { DebugCursor } from '../../cursor/debug-cursor.ts';
+import { START } from '../../model/describe-event.ts';
 import { formatPath, listPaths } from '../../rendering/paths.ts';
 import { describeEvent } from '../../rendering/trace-lines.ts';
 import { inOneLine } from '../../rendering/values.ts';
 import { withPrintableTexts } from '../../rendering/printable.ts';
 import { formatStory } from '../../report/story-text.ts';
 import { storyOf } from '../../story/build-story.ts';
+import { MAX_EVENTS } from '../../story/facts/facts.ts';
 import type { Command, CommandContext } from '../command.ts';
 import { completePath, findValue, parseNode } from './inspection.ts';
 import { parseDestination } from './navigation.ts';
@@ -15,10 +18,8 @@ const PATHS_SHOWN = 8;
 const VALUE_WIDTH = 60;
 
 const why: Command = {
-  names: ['why', 'y'],
   usage: 'why [event]',
-  maxWords: 1,
-  group: 'inspection',
+  shortForms: ['y'],
   summary: 'show what caused an event, and what wrote the state that its handler read',
   details: [
     'Defaults to the current event. Omits state that has not changed for 100,000 events.',
@@ -27,7 +28,7 @@ const why: Command = {
   ],
   examples: ['why', 'why 4711'],
   run(context, words) {
-    const { cursor, style, storyOptions } = context;
+    const { cursor, style, target } = context;
     const event = words[0] === undefined ? cursor.position : parseDestination(context, words[0]);
     const { cause, writes, origins } = cursor.model.findReasons(event);
     const { strong, faint } = style.palette;
@@ -41,22 +42,25 @@ const why: Command = {
     if (writes.length > WRITES_SHOWN) shown.push(`  and ${writes.length - WRITES_SHOWN} earlier events`);
     // No handler runs at a deadline, so its cause could be anywhere in the run.
     if (event === cursor.model.violation?.eventIndex && cursor.headerAt(event)?.kind === 'deadline')
-      shown.push(...formatStory(withPrintableTexts(storyOf(cursor.model, storyOptions)), style.palette, style.width));
+      shown.push(...formatStory(withPrintableTexts(storyOf(cursor.model, target)), style.palette, style.width));
     return shown.flatMap((text) => text.split('\n'));
   },
 };
 
 function describeAt({ cursor, style }: CommandContext, event: number): string {
-  const header = cursor.headerAt(event);
-  if (header !== undefined) return describeEvent(header, style);
-  return `${style.palette.strong('#0')}  start: the nodes boot`;
+  return describeEvent(cursor.headerAt(event) ?? START.header, style);
+}
+
+/** Formats a value from a node's state. Adds the node's name if reports take the value for a node id. */
+function describeBlamed({ model, end }: DebugCursor, path: StatePath, value: unknown): string {
+  const text = inOneLine(value, VALUE_WIDTH);
+  if (typeof value !== 'number' || model.nodes.names[value] === undefined) return text;
+  const name = model.narrate(end - MAX_EVENTS, end).fields.ids.nameOfValue(path, value);
+  return name === undefined ? text : `${text} (${name})`;
 }
 
 const blame: Command = {
-  names: ['blame'],
   usage: 'blame [node] [path]',
-  maxWords: 2,
-  group: 'inspection',
   summary: "show the event that last changed a value in a node's state",
   details: ['Searches backward from the current event. Paths use the same syntax as in `state`.'],
   examples: ['blame n2 log[3].term'],
@@ -66,7 +70,7 @@ const blame: Command = {
     const { cursor, style } = context;
     const event = findLastWrite(cursor.timeline, node.id, steps, cursor.position);
     return [
-      `${style.palette.node(node.name)} ${formatPath(steps)} has been ${inOneLine(value, VALUE_WIDTH)} since:`,
+      `${style.palette.node(node.name)} ${formatPath(steps)} has been ${describeBlamed(cursor, steps, value)} since:`,
       `  ${describeAt(context, event)}`,
     ];
   },

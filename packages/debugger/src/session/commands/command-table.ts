@@ -1,6 +1,6 @@
 /** The list of all commands. Also defines `help` and `quit`. */
 import { didYouMean } from '@barksim/sim-core';
-import { CommandError, type Command } from '../command.ts';
+import { CommandError, nameOfCommand, type Command } from '../command.ts';
 import { BRANCHES } from './branches.ts';
 import { CALLS } from './calls.ts';
 import { CAUSES } from './causes.ts';
@@ -12,87 +12,53 @@ import { query } from './query.ts';
 import { TEXT } from './text.ts';
 
 /** `DebugSession` ends the session after this command. */
-export const quit: Command = {
-  names: ['quit', 'q', 'exit'],
-  usage: 'quit',
-  maxWords: 0,
-  group: 'session',
-  summary: 'end the session',
-  details: [],
-  examples: ['quit'],
-  run() {
-    return [];
-  },
-};
+export const quit: Command = { usage: 'quit', shortForms: ['q', 'exit'], summary: 'end the session', run: () => [] };
 
 const help: Command = {
-  names: ['help', '?'],
   usage: 'help [command]',
-  maxWords: 1,
-  group: 'session',
+  shortForms: ['?'],
   summary: 'list all commands, or explain one',
-  details: [],
   examples: ['help', 'help next'],
-  run({ style, cursor }, words) {
-    const name = words[0];
+  run({ style, cursor }, [name]) {
     if (name === undefined) return listCommands(style.palette.strong);
-    const command = findCommand(name);
-    const lines = [
-      style.palette.strong(command.usage),
-      `  ${command.summary}`,
-      ...command.details.map((line) => `  ${line}`),
-    ];
-    const short = command.names.slice(1);
-    if (short.length > 0) lines.push(`  short forms: ${short.join(', ')}`);
-    lines.push(`  examples: ${command.examples.join('; ')}`);
-    if (command.usage.includes('<node | kind | type>')) {
-      const { nodes, kinds, types } = cursor.vocabulary;
-      lines.push(`  nodes: ${nodes.join(', ')}`, `  kinds: ${kinds.join(', ')}`, `  types: ${types.join(', ')}`);
-    }
-    return lines;
+    const { usage, summary, shortForms, details = [], examples = [usage] } = parseCommand(name);
+    const lines = [summary, ...details];
+    if (shortForms !== undefined) lines.push(`short forms: ${shortForms.join(', ')}`);
+    lines.push(`examples: ${examples.join('; ')}`);
+    if (usage.includes('<node | kind | type>'))
+      lines.push(...Object.entries(cursor.vocabulary).map(([title, words]) => `${title}: ${words.join(', ')}`));
+    return [style.palette.strong(usage), ...lines.map((line) => `  ${line}`)];
   },
-  complete: () => COMMANDS.map(({ names }) => names[0]),
+  complete: () => COMMAND_NAMES,
 };
 
-export const COMMANDS: readonly Command[] = [
-  ...NAVIGATION,
-  ...LINES,
-  ...INSPECTION,
-  ...CAUSES,
-  ...CALLS,
-  ...TEXT,
-  disk,
-  query,
-  history,
-  ...BRANCHES,
-  help,
-  quit,
-];
+const GROUPS: Readonly<Record<string, readonly Command[]>> = {
+  navigation: NAVIGATION,
+  lines: LINES,
+  inspection: [...INSPECTION, ...CAUSES, ...CALLS, ...TEXT, disk, query, history],
+  branches: BRANCHES,
+  session: [help, quit],
+};
+const COMMANDS = Object.values(GROUPS).flat();
+export const COMMAND_NAMES = COMMANDS.map(nameOfCommand);
 
-/** Looks up a command by name or short form. Throws CommandError if there is none. */
-export function findCommand(name: string): Command {
-  const command = COMMANDS.find(({ names }) => names.includes(name));
+export function findCommand(name: string): Command | undefined {
+  return COMMANDS.find((command) => nameOfCommand(command) === name || command.shortForms?.includes(name));
+}
+
+export function parseCommand(name: string): Command {
+  const command = findCommand(name);
   if (command !== undefined) return command;
-  const meant = didYouMean(
-    name,
-    COMMANDS.map(({ names }) => names[0]),
-  );
-  throw new CommandError(`unknown command '${name}'${meant || '; type help to list all commands'}`);
+  const advice = didYouMean(name, COMMAND_NAMES) || '; type help to list all commands';
+  throw new CommandError(`unknown command '${name}'${advice}`);
 }
 
 function listCommands(heading: (text: string) => string): string[] {
   const width = Math.max(...COMMANDS.map((command) => titleOf(command).length));
-  const lines: string[] = [];
-  for (const group of ['navigation', 'lines', 'inspection', 'branches', 'session'] as const) {
-    lines.push(heading(group));
-    for (const command of COMMANDS) {
-      if (command.group === group) lines.push(`  ${titleOf(command).padEnd(width)}  ${command.summary}`);
-    }
-  }
-  return lines;
+  const rowOf = (command: Command): string => `  ${titleOf(command).padEnd(width)}  ${command.summary}`;
+  return Object.entries(GROUPS).flatMap(([group, commands]) => [heading(group), ...commands.map(rowOf)]);
 }
 
-function titleOf({ usage, names }: Command): string {
-  const short = names.slice(1);
-  return short.length === 0 ? usage : `${usage} (${short.join(', ')})`;
+function titleOf({ usage, shortForms }: Command): string {
+  return shortForms === undefined ? usage : `${usage} (${shortForms.join(', ')})`;
 }

@@ -5,10 +5,8 @@ import { inOneLine } from '../../rendering/values.ts';
 import { parseCount, type Command } from '../command.ts';
 
 export const history: Command = {
-  names: ['history', 'h'],
   usage: 'history [n]',
-  maxWords: 1,
-  group: 'inspection',
+  shortForms: ['h'],
   summary: 'show the last n client operations (default 20)',
   details: [
     'open: the client is waiting for a reply. unknown: the client gave up, but the operation may still take effect.',
@@ -19,20 +17,17 @@ export const history: Command = {
     const maxRows = parseCount(words[0], 20, 1, 'number of operations');
     const { operations, invokedCount, endedCount } = cursor.world.history;
     const counts = `${invokedCount} operations so far, ${invokedCount - endedCount} open`;
-    const rows = operations
-      .slice(-maxRows)
-      .map((record) => [
-        `${record.id}`,
-        style.palette.node(cursor.nameOf(record.client)),
-        inOneLine(record.operation, 60),
-        record.outcome,
-        record.outcome === 'open' ? '' : inOneLine(record.result, 40),
-        style.palette.time(
-          record.outcome === 'open'
-            ? `${formatMicros(record.invokedAtMicros)} ..`
-            : `${formatMicros(record.invokedAtMicros)} .. ${formatMicros(record.returnedAtMicros)}`,
-        ),
-      ]);
+    const shown = cursor.world.secrets.mask(operations.slice(-maxRows));
+    const rows = shown.map(({ id, client, operation, outcome, result, invokedAtMicros, returnedAtMicros }) => [
+      `${id}`,
+      style.palette.node(cursor.vocabulary.nodes[client]!),
+      inOneLine(operation, 60),
+      outcome,
+      outcome === 'open' ? '' : inOneLine(result, 40),
+      style.palette.time(
+        `${formatMicros(invokedAtMicros)} .. ${outcome === 'open' ? '' : formatMicros(returnedAtMicros)}`,
+      ),
+    ]);
     return [counts, ...inColumns(rows)];
   },
 };

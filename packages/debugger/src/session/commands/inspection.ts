@@ -1,5 +1,5 @@
 /** Commands that show the simulation at the current event. */
-import { didYouMean, formatMicros, NO_EXCEPTION, type Intervention } from '@barksim/sim-core';
+import { checkName, didYouMean, formatMicros, NO_EXCEPTION, type Intervention } from '@barksim/sim-core';
 import {
   faultStatuses,
   interventionStatuses,
@@ -24,18 +24,13 @@ import { CommandError, parseCount, type Command, type CommandContext } from '../
 import { describeViolation, showPosition } from './show-position.ts';
 
 const ROWS_SHOWN = 60;
-const CHANGES_SHOWN = 60;
 /** The width reserved for the table columns that come before a message's or timer's payload. */
 const OTHER_COLUMNS_WIDTH = 46;
 
 const where: Command = {
-  names: ['where', 'w'],
   usage: 'where',
-  maxWords: 0,
-  group: 'inspection',
+  shortForms: ['w'],
   summary: 'show the current event, node status and violation',
-  details: [],
-  examples: ['where'],
   run(context) {
     const { cursor, style } = context;
     const { violation } = cursor.timeline;
@@ -57,10 +52,8 @@ const where: Command = {
 };
 
 const list: Command = {
-  names: ['list', 'l'],
   usage: 'list [n]',
-  maxWords: 1,
-  group: 'inspection',
+  shortForms: ['l'],
   summary: 'show n events before and after the current one (default 5)',
   details: ['`list 0` shows all effects of the current event.'],
   examples: ['list', 'l 20'],
@@ -84,10 +77,8 @@ const list: Command = {
 };
 
 const state: Command = {
-  names: ['state', 'st'],
   usage: 'state [node] [path]',
-  maxWords: 2,
-  group: 'inspection',
+  shortForms: ['st'],
   summary: "show a node's state, or the value at a path",
   details: [
     "Defaults to the current event's node. A path consists of field names, indexes and Map keys, as in log[3].term.",
@@ -139,13 +130,10 @@ export function completePath({ cursor }: CommandContext, words: readonly string[
 }
 
 const changed: Command = {
-  names: ['changed', 'c'],
   usage: 'changed',
-  maxWords: 0,
-  group: 'inspection',
+  shortForms: ['c'],
   summary: "show how the current event changed its node's state",
   details: ['Each line shows a path, the old value and the new value.'],
-  examples: ['changed'],
   run(context) {
     const { cursor, style } = context;
     const { index, change, header } = cursor.event;
@@ -162,17 +150,14 @@ const changed: Command = {
     if (change.patches.length === 0)
       return [`${style.palette.node(header.node ?? '')}: this event did not change the state.`];
     const lines = describeChange(change, cursor.world.secrets.mask);
-    const rows = lines.slice(0, CHANGES_SHOWN).map((line) => [line.path, describeBeforeAndAfter(line, style.palette)]);
-    const more = lines.length > CHANGES_SHOWN ? [`  and ${lines.length - CHANGES_SHOWN} more`] : [];
-    return [`${style.palette.node(header.node ?? '')} changed:`, ...inColumns(rows), ...more];
+    const rows = lines.map((line) => [line.path, describeBeforeAndAfter(line, style.palette)]);
+    return [`${style.palette.node(header.node ?? '')} changed:`, ...cutRows(rows)];
   },
 };
 
 const flight: Command = {
-  names: ['flight', 'f'],
   usage: 'flight [node]',
-  maxWords: 1,
-  group: 'inspection',
+  shortForms: ['f'],
   summary: 'show messages in flight, optionally only to or from one node',
   details: [
     'Sorted by arrival time. Queued and blocked messages come last.',
@@ -196,7 +181,7 @@ const flight: Command = {
         when,
         `${style.palette.node(from)} -> ${style.palette.node(to)}`,
         style.palette.type(message.type),
-        showPayload(message, from, style, style.width - OTHER_COLUMNS_WIDTH),
+        showPayload(cursor.world.secrets.mask(message), from, style, style.width - OTHER_COLUMNS_WIDTH),
       ]),
     );
   },
@@ -204,12 +189,9 @@ const flight: Command = {
 };
 
 const timers: Command = {
-  names: ['timers', 't'],
   usage: 'timers [node]',
-  maxWords: 1,
-  group: 'inspection',
+  shortForms: ['t'],
   summary: 'show pending timers, optionally for one node',
-  details: [],
   examples: ['timers', 't n2'],
   run(context, words) {
     const { cursor, style } = context;
@@ -221,7 +203,7 @@ const timers: Command = {
         firesAtMicros === null ? 'paused: clock is frozen' : `fires ${style.palette.time(formatMicros(firesAtMicros))}`,
         style.palette.node(node),
         style.palette.type(timer.type),
-        showPayload(timer, node, style, style.width - OTHER_COLUMNS_WIDTH),
+        showPayload(cursor.world.secrets.mask(timer), node, style, style.width - OTHER_COLUMNS_WIDTH),
       ]),
     );
   },
@@ -229,13 +211,9 @@ const timers: Command = {
 };
 
 const clocks: Command = {
-  names: ['clocks'],
   usage: 'clocks',
-  maxWords: 0,
-  group: 'inspection',
   summary: 'show the wall clock, monotonic clock and drift of every node',
   details: ['The offset in parentheses is relative to virtual time. Drift is in parts per million.'],
-  examples: ['clocks'],
   run({ cursor, style }) {
     const { nodes, nowMicros } = cursor.world;
     const rows = nodes.map(({ name, clock }) => [
@@ -254,16 +232,12 @@ function signed(micros: number): string {
 }
 
 const faults: Command = {
-  names: ['faults'],
   usage: 'faults',
-  maxWords: 0,
-  group: 'inspection',
   summary: "show the run's faults and their status",
   details: [
     'If a fault targets a role such as leader, the node is chosen when the fault starts.',
     'If no time is shown, the fault hits specific messages, timers or operations: #3 means the third, and * means all.',
   ],
-  examples: ['faults'],
   run({ cursor: { world, timeline }, style }) {
     const show = (value: unknown): string => inOneLine(value, style.width - OTHER_COLUMNS_WIDTH);
     const row = (status: string, kind: string, ...details: string[]): string[] => [
@@ -295,10 +269,8 @@ function describeTiming(intervention: Intervention): string {
 }
 
 export const disk: Command = {
-  names: ['disk', 'd'],
   usage: 'disk [node] [n]',
-  maxWords: 2,
-  group: 'inspection',
+  shortForms: ['d'],
   summary: "show what is on a node's disk, and which parts are unsynced or damaged",
   details: [
     'Shows the last n records of each log (default 5). Anything marked "not durable" can be lost in a power failure.',
@@ -318,17 +290,12 @@ function cutRows(rows: readonly (readonly string[])[]): string[] {
 }
 
 /** Looks up a node by name, defaulting to the current event's node. */
-export function parseNode(context: CommandContext, name: string | undefined): DebugNode {
-  const { cursor } = context;
+export function parseNode({ cursor }: CommandContext, name: string | undefined): DebugNode {
   const wanted = name ?? cursor.event.header.node;
   const names = cursor.vocabulary.nodes;
   if (wanted === undefined) throw new CommandError(`this event has no node: expected one of ${names.join(', ')}`);
-  const node = cursor.findNode(wanted);
-  if (node === undefined)
-    throw new CommandError(
-      `unknown node '${wanted}'${didYouMean(wanted, names) || `: expected one of ${names.join(', ')}`}`,
-    );
-  return node;
+  checkName(wanted, names, `node '${wanted}'`);
+  return cursor.findNode(wanted)!;
 }
 
 export const INSPECTION: readonly Command[] = [where, list, state, changed, flight, timers, clocks, faults];

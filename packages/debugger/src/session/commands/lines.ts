@@ -1,7 +1,7 @@
 /** Commands that step by line, set breakpoints and show variables. They are async, because they use a worker thread. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { callFromEventLoop, formatMicros } from '@barksim/sim-core';
+import { callFromEventLoop, counted, formatMicros } from '@barksim/sim-core';
 import type { LineStop } from '../../cursor/debug-cursor.ts';
 import type {
   BreakpointRequest,
@@ -28,10 +28,7 @@ const SUMMARIES = {
 };
 
 const steps = LINE_STEPS.map((kind): Command => ({
-  names: [kind],
   usage: `${kind} [n]`,
-  maxWords: 1,
-  group: 'lines',
   repeats: true,
   summary: SUMMARIES[kind],
   details: [`\`back ${kind}\` reverses it. If no line is selected, goes to the first line of the current event.`],
@@ -53,17 +50,7 @@ export async function stepByLine(
 }
 
 function move(name: string, summary: string, run: (context: CommandContext) => Promise<MoveResult>): Command {
-  return {
-    names: [name],
-    usage: name,
-    maxWords: 0,
-    group: 'lines',
-    repeats: true,
-    summary,
-    details: [],
-    examples: [name],
-    run: async (context) => showMove(context, await run(context)),
-  };
+  return { usage: name, repeats: true, summary, run: async (context) => showMove(context, await run(context)) };
 }
 
 const moves = [
@@ -90,13 +77,9 @@ async function showMove(context: CommandContext, result: MoveResult, around = CO
     return [...said, 'No breakpoint was hit.', ...position];
   }
   if (cursor.stop === undefined) return said;
-  const [title, ...source] = showLine(context, cursor.stop, around) as [string, ...string[]];
+  const title = `${describeMoment(context, cursor.stop)}  ${describePlace(cursor.stop)}`;
   const hit = breakpoints.length === 0 ? '' : style.palette.faint(`  breakpoint ${breakpoints.join(', ')}`);
-  return [...said, title + hit, ...source];
-}
-
-function showLine(context: CommandContext, stop: LineStop, around: number): string[] {
-  return [`${describeMoment(context, stop)}  ${describePlace(stop)}`, ...listSource(stop, around, context.style)];
+  return [...said, title + hit, ...listSource(cursor.stop, around, style)];
 }
 
 function describeMoment({ style: { palette } }: CommandContext, { event, atMicros, node }: LineStop): string {
@@ -111,9 +94,7 @@ function describePlace({ functionName, file, line }: LineStop): string {
 const BREAK = /^\s*\S+\s+(\S+):(\d+)(?:\s+on\s+([^\s,]+(?:\s*,\s*[^\s,]+)*))?(?:\s+if\s+(.+?))?(?:\s+log\s+(.+?))?\s*$/;
 
 const setBreakpoint: Command = {
-  names: ['break'],
   usage: 'break [<file>:<line> ...]',
-  group: 'lines',
   summary: 'set a breakpoint, or list all breakpoints',
   details: [
     'After the line number, you can add `on NODE,NODE`, `if CONDITION` and `log MESSAGE`, in that order.',
@@ -169,25 +150,19 @@ function describeBreakpoint({ id, file, line, nodes, condition, logMessage, hits
 }
 
 const deleteBreakpoint: Command = {
-  names: ['delete'],
   usage: 'delete [breakpoint]',
-  maxWords: 1,
-  group: 'lines',
   summary: 'remove one breakpoint, or all of them',
-  details: [],
   examples: ['delete 2', 'delete'],
   async run({ lines }, [word]) {
     const all = lines.breakpoints;
     const removed = all.filter(({ id }) => word === undefined || String(id) === word);
     if (word !== undefined && removed.length === 0)
       throw new CommandError(`unknown breakpoint '${word}'; type break to list them`);
-    const kept = all.filter((each) => !removed.includes(each));
-    for (const file of new Set(removed.map((each) => each.file)))
-      await lines.setBreakpoints(
-        file,
-        kept.filter((each) => each.file === file),
-      );
-    return [`Removed ${removed.length} ${removed.length === 1 ? 'breakpoint' : 'breakpoints'}.`];
+    for (const file of new Set(removed.map((each) => each.file))) {
+      const kept = all.filter((each) => each.file === file && !removed.includes(each));
+      await lines.setBreakpoints(file, kept);
+    }
+    return [`Removed ${counted(removed.length, 'breakpoint')}.`];
   },
 };
 
@@ -209,13 +184,9 @@ async function parseFrame(context: CommandContext, word: string | undefined): Pr
 }
 
 const backtrace: Command = {
-  names: ['backtrace', 'bt'],
   usage: 'backtrace',
-  maxWords: 0,
-  group: 'lines',
+  shortForms: ['bt'],
   summary: 'show the lines that led to this one, even on other nodes',
-  details: [],
-  examples: ['backtrace'],
   async run(context) {
     return (await readStack(context)).flatMap((frame, at) => {
       const { link = 'call' } = frame;
@@ -228,22 +199,15 @@ const backtrace: Command = {
 };
 
 const goToFrame: Command = {
-  names: ['frame'],
   usage: 'frame [n]',
-  maxWords: 1,
-  group: 'lines',
   summary: 'go back to a frame in the backtrace, or show the source around the current line',
-  details: [],
   examples: ['frame 3'],
   run: async (context, [word]) =>
     showMove(context, await context.lines.goToStop((await parseFrame(context, word)).index), CONTEXT_LINES.frame),
 };
 
 const locals: Command = {
-  names: ['locals'],
   usage: 'locals [frame]',
-  maxWords: 1,
-  group: 'lines',
   summary: 'show the variables at this line, or in a frame of the backtrace',
   details: ['Module-level variables are listed by name only. Use `print` to see their values.'],
   examples: ['locals', 'locals 3'],
@@ -265,9 +229,8 @@ const locals: Command = {
 };
 
 const print: Command = {
-  names: ['print'],
   usage: 'print <expression>',
-  group: 'lines',
+  maxWords: Infinity,
   summary: 'evaluate JavaScript at this line',
   details: [
     'This never changes the run. Side effects are undone in Node.js programs, and not allowed in state machines.',

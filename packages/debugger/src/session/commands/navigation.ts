@@ -1,5 +1,6 @@
 /** Commands that move to another event and show it. */
 import { didYouMean, parseMicros } from '@barksim/sim-core';
+import type { DebugCursor } from '../../cursor/debug-cursor.ts';
 import type { EventCriterion } from '../../cursor/event-criterion.ts';
 import { CommandError, parseCount, type Command, type CommandContext } from '../command.ts';
 import { parseCall } from './calls.ts';
@@ -7,12 +8,9 @@ import { LINE_STEPS, stepByLine } from './lines.ts';
 import { showPosition } from './show-position.ts';
 
 const step: Command = {
-  names: ['step', 's'],
   usage: 'step [n]',
-  maxWords: 1,
-  group: 'navigation',
+  shortForms: ['s'],
   summary: 'go forward n events (default 1)',
-  details: [],
   examples: ['step', 's 10'],
   run(context, words) {
     const { cursor } = context;
@@ -23,10 +21,8 @@ const step: Command = {
 };
 
 const back: Command = {
-  names: ['back', 'b'],
   usage: 'back [over | into | out] [n]',
-  maxWords: 2,
-  group: 'navigation',
+  shortForms: ['b'],
   summary: 'go back n events (default 1), or step back by line',
   details: ['Right after `into` or `out`, `back into` or `back out` undoes it. `back over` undoes any line step.'],
   examples: ['back', 'b 10', 'back over', 'back out'],
@@ -43,10 +39,8 @@ const back: Command = {
 };
 
 const goto: Command = {
-  names: ['goto', 'g'],
   usage: 'goto <event | time | start | end>',
-  maxWords: 1,
-  group: 'navigation',
+  shortForms: ['g'],
   summary: 'go to an event, or to the last event at a time such as 12.5s',
   details: ['You can also give a call id, such as c12, to go to the event in which that call starts.'],
   examples: ['goto 4711', 'goto 12.5s', 'g end'],
@@ -85,52 +79,42 @@ const SEARCH_DETAILS = [
 ];
 
 const next: Command = {
-  names: ['next', 'n'],
   usage: 'next <node | kind | type> ...',
-  group: 'navigation',
+  shortForms: ['n'],
   summary: 'go to the next event that matches a node, kind or type',
   details: SEARCH_DETAILS,
   examples: ['next n2', 'next fault', 'n n2 message'],
-  run: (context, words) => search(context, 'next', words, next.usage),
+  run: (context, words) => search(context, 'next', words),
   complete: completeCriterion,
 };
 
 const previous: Command = {
-  names: ['previous', 'p'],
   usage: 'previous <node | kind | type> ...',
-  group: 'navigation',
+  shortForms: ['p'],
   summary: 'go back to the previous event that matches a node, kind or type',
   details: SEARCH_DETAILS,
   examples: ['previous n2', 'p crash'],
-  run: (context, words) => search(context, 'previous', words, previous.usage),
+  run: (context, words) => search(context, 'previous', words),
   complete: completeCriterion,
 };
 
-function search(
-  context: CommandContext,
-  direction: 'next' | 'previous',
-  words: readonly string[],
-  usage: string,
-): string[] {
+function search(context: CommandContext, direction: 'next' | 'previous', words: readonly string[]): string[] {
+  if (words.length === 0)
+    throw new CommandError(`missing node, kind or type; usage: ${{ next, previous }[direction].usage}`);
   const { cursor } = context;
   // In a state machine, `call` could be a message type.
   const isCallSearch = words[0] === 'call' && cursor.model.activity.calls.length > 0;
   const found = isCallSearch
     ? cursor.findCall(direction, words.slice(1))
-    : cursor.findEvent(direction, parseCriterion(context, words, usage));
+    : cursor.findEvent(direction, parseCriterion(cursor, words));
   if (found === undefined)
     return [`No ${direction === 'next' ? 'later' : 'earlier'} event matches: ${words.join(' ')}.`];
   cursor.moveTo(found);
   return showPosition(context);
 }
 
-export function parseCriterion(
-  { cursor }: Pick<CommandContext, 'cursor'>,
-  words: readonly string[],
-  usage: string,
-): EventCriterion {
-  if (words.length === 0) throw new CommandError(`missing node, kind or type; usage: ${usage}`);
-  const { nodes, kinds, types } = cursor.vocabulary;
+export function parseCriterion({ vocabulary }: DebugCursor, words: readonly string[]): EventCriterion {
+  const { nodes, kinds, types } = vocabulary;
   const criterion: { -readonly [Name in keyof EventCriterion]: EventCriterion[Name] } = {};
   for (const word of words) {
     let field: keyof EventCriterion | undefined;
@@ -155,13 +139,9 @@ function completeCriterion({ cursor }: CommandContext): readonly string[] {
 }
 
 const violation: Command = {
-  names: ['violation', 'v'],
   usage: 'violation',
-  maxWords: 0,
-  group: 'navigation',
+  shortForms: ['v'],
   summary: 'go to the event that violated a property',
-  details: [],
-  examples: ['violation'],
   run(context) {
     const found = context.cursor.timeline.violation;
     if (found === undefined) return ['No property was violated in this run.'];

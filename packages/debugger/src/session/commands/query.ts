@@ -4,9 +4,9 @@ import type { World } from '@barksim/sim-core/internal';
 import { CommandError, type Command } from '../command.ts';
 
 export const query: Command = {
-  names: ['query', 'sql'],
   usage: 'query [node] <text>',
-  group: 'inspection',
+  shortForms: ['sql'],
+  maxWords: Infinity,
   summary: 'run a SQL, MongoDB or Redis query against the real database at the current event',
   details: [
     'The query sees committed data and does not change the run. The database server must be installed.',

@@ -21,14 +21,12 @@ export function showPosition(context: CommandContext): string[] {
   const { cursor, style } = context;
   const { header, lines, change } = cursor.event;
   const { palette } = style;
-  const shown = [
-    cursor.position === 0 ? `${palette.strong('#0')}  start: the nodes boot` : describeEvent(header, style),
-  ];
-  // The violation is described in full at the end.
+  const shown = [describeEvent(header, style)];
   const activity = describeActivity(cursor, style);
   // When calls are shown, hide their packets and the notes about them.
   const isReplaced = ({ kind, type }: TraceLine): boolean =>
     activity.length > 0 && (kind === 'send' || type === 'detail');
+  // The violation is described in full at the end.
   const within = cursor.position === 0 ? [] : lines.filter((line) => line.kind !== 'violation' && !isReplaced(line));
   for (const line of activity) shown.push(`       ${line}`);
   for (const line of within.slice(0, DETAIL_LINES)) shown.push(describeEffect(line, style));

@@ -8,18 +8,15 @@ import { parseCount, type Command } from '../command.ts';
 import { parseNode } from './inspection.ts';
 
 const message: Command = {
-  names: ['message', 'm'],
   usage: 'message',
-  maxWords: 0,
-  group: 'inspection',
+  shortForms: ['m'],
   summary: "show the current event's message or timer in full",
   details: ["For a Node.js process, shows the packet's text. Use `call` to see whole requests and replies."],
-  examples: ['message'],
   run({ cursor, style }) {
     const { data, type, node = '' } = cursor.event.header;
     if (data === undefined) return ['This event has no message or timer.'];
     const text = cursor.model.nodes.inspectorOf(node).textOf?.(data as Typed);
-    if (text !== undefined) return text.trimEnd().split(/\r?\n/);
+    if (text !== undefined) return linesOf(text);
     const [first, ...rest] = inFull(data, style.width, style.palette.hasColor);
     return [`${style.palette.type(type ?? '')}: ${first}`, ...rest];
   },
@@ -35,10 +32,8 @@ function describeOutput({ eventIndex, atMicros, text, place }: OutputLine, palet
 }
 
 const output: Command = {
-  names: ['output', 'o'],
   usage: 'output [node] [n]',
-  maxWords: 2,
-  group: 'inspection',
+  shortForms: ['o'],
   summary: "show a node's last n log messages (default 20)",
   details: ["Defaults to the current event's node."],
   examples: ['output n2', 'o n2 100'],

@@ -1,4 +1,5 @@
 /** The causal graph that explains a violation. It links each call, fault, log line and state change to its causes. */
+import { addToGroup } from '@barksim/checkers/internal';
 import type { RunCall } from '../../model/run-activity.ts';
 import { queriedNamesOf, startOfRace, transactionsNamedBy, transactionsOf } from '../../model/trace-facts.ts';
 import { nameOf } from '../../rendering/file-text.ts';
@@ -60,7 +61,7 @@ export class Causes {
     this.#checked = queriedNamesOf(violation);
     for (const fact of facts)
       if (fact.kind === 'statement' && transactionOf(fact) !== undefined)
-        this.#transactions.set(transactionOf(fact), [...this.transactionWith(fact), fact]);
+        addToGroup(this.#transactions, transactionOf(fact), fact);
     // Ignore facts from before the reported race, and other transactions that don't involve the reported values.
     const racing = transactionsNamedBy(violation);
     const isBystander = (transaction: Series): boolean =>

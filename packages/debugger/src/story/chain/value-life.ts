@@ -273,8 +273,8 @@ function withOverwrite(loss: Move, written: readonly unknown[]): Move {
  * Follows a value through messages, for nodes whose state doesn't show it. Returns its first arrival at each such node,
  * and the first message on each link that carried it but was lost.
  *
- * For a real server, such as PostgreSQL, reports only show outgoing messages, so the sender's event stands in for the
- * arrival. The server's next restart is included too.
+ * For a Linux server, reports only show outgoing messages, so this returns the sender's event instead of the arrival.
+ * It also returns the server's next restart.
  */
 function findRoute(steps: Steps, value: unknown, moves: readonly Move[]): Trail[] {
   const { blackBoxes } = steps.model.nodes;

@@ -1,6 +1,6 @@
 /** Selects and describes process exits that weren't caused by a fault killing or stopping the process. */
+import { groupBy } from '@barksim/checkers/internal';
 import { textAt } from '@barksim/sim-core';
-import { listIn } from '../../model/message-fates.ts';
 import type { RunActivity, RunExit } from '../../model/run-activity.ts';
 import type { EventSentence } from '../../model/run-event.ts';
 import { describeProgramEnd } from '../../rendering/trace-lines.ts';
@@ -25,8 +25,7 @@ export function listExits({ exits, calls }: RunActivity, lastIndex: number): Sto
   );
   const keyOf = ({ node, code, reason, place }: RunExit): string =>
     JSON.stringify([called.has(node) && node, code, reason, place]);
-  const groups = new Map<string, RunExit[]>();
-  for (const exit of shown) listIn(groups, keyOf(exit)).push(exit);
+  const groups = groupBy(shown, keyOf);
   return shown.map((exit) => {
     const alike = groups.get(keyOf(exit))!;
     const isEssential = exit === alike[0];

@@ -1,7 +1,8 @@
 /** Builds a dependency graph of steps. A step is one handler call or boot on a node. */
+import { addToGroup } from '@barksim/checkers/internal';
 import { kindOfLine } from '@barksim/sim-core';
 import { findCheckedValues, type StatePath } from '@barksim/sim-core/internal';
-import { listIn, type SentMessage } from '../../model/message-fates.ts';
+import type { SentMessage } from '../../model/message-fates.ts';
 import type { Narration } from '../../model/narration.ts';
 import type { ReplayedEvent } from '../../model/replayed-events.ts';
 import type { RunModel } from '../../model/run-model.ts';
@@ -37,6 +38,7 @@ export class Steps {
   readonly #callers: ReadonlySet<string>;
   readonly #narrated: ReadonlySet<string>;
   readonly #values: ValueHistory;
+  #checked: ReadonlyMap<number, readonly StatePath[]> | undefined;
 
   constructor(model: RunModel, narration: Narration) {
     this.model = model;
@@ -66,20 +68,22 @@ export class Steps {
       const own = this.narration.sentencesIn(event.index).filter((each) => each.node === node && !each.isFault);
       // A process's calls and output are separate facts.
       const sentences = own.filter(({ call, isNote }) => !this.isProcess(node) || !(call || isNote));
-      const kinds = sentences.map(({ gist }) => gist.kind);
+      const kinds = sentences.flatMap(({ kind }) => kind ?? []);
       if (isDatagram(event) && !this.hasAllSteps(node))
         kinds.push(kindOfLine(this.model.nodes.nameMessage(event.header)));
       const isSilent = !change.hasBooted && this.#isSilent(event, kinds);
-      const alike = listIn(this.#byBehavior, this.#behaviorOf(event, kinds));
+      const behavior = this.#behaviorOf(event, kinds);
+      const alike = this.#byBehavior.get(behavior) ?? [];
       const step: StepFact = { kind: 'step', at, node, event, change, sentences, alike, isSilent };
       alike.push(step);
+      this.#byBehavior.set(behavior, alike);
       if (!this.#byTopic.has(node)) this.#byTopic.set(node, new Map());
       const isRoutine =
         sentences.length > 0 &&
         sentences.every(({ importance }) => importance < 2) &&
         isSameValue(change.before, change.after);
       const topics = new Set([...(isRoutine ? [] : kinds), ...(event.accesses ? changedFields(event) : [])]);
-      for (const topic of topics) listIn(this.#byTopic.get(node)!, topic).push(step);
+      for (const topic of topics) addToGroup(this.#byTopic.get(node)!, topic, step);
       return step;
     });
   }
@@ -218,13 +222,22 @@ export class Steps {
     return words.flatMap(([name]) => this.in(this.#values.lastChange(node, [String(name)], at.eventIndex), node));
   }
 
-  /** Returns the changes to the values that the failed check read. These reads are only tracked for state machines. */
+  /** The state paths that the failed check read, keyed by node id. These reads are only tracked for state machines. */
+  get #checkedPaths(): ReadonlyMap<number, readonly StatePath[]> {
+    const { timeline, violation } = this.model;
+    const isTracked = timeline.hasCheckpoints && violation!.eventIndex > 0;
+    return (this.#checked ??= isTracked ? findCheckedValues(timeline, violation!.eventIndex) : new Map());
+  }
+
+  isChecked(node: string, field: unknown): boolean {
+    return (this.#checkedPaths.get(this.model.nodes.names.indexOf(node)) ?? []).some(([name]) => name === field);
+  }
+
+  /** Returns the changes to the values that the failed check read. */
   findChecked(): Trail[] {
-    const { timeline, nodes, violation } = this.model;
-    const { eventIndex } = violation!;
-    if (!timeline.hasCheckpoints || eventIndex === 0) return [];
-    return [...findCheckedValues(timeline, eventIndex)]
-      .flatMap(([id, paths]) => paths.map((path) => this.changesOf(nodes.names[id]!, path, eventIndex + 1)))
+    const { nodes, violation } = this.model;
+    return [...this.#checkedPaths]
+      .flatMap(([id, paths]) => paths.map((path) => this.changesOf(nodes.names[id]!, path, violation!.eventIndex + 1)))
       .filter(({ facts }) => facts.length > 0);
   }
 

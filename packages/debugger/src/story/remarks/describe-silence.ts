@@ -1,6 +1,6 @@
 /** Reports nodes that have been silent for a long time, which can explain a missed deadline. */
+import { addToGroup, groupBy } from '@barksim/checkers/internal';
 import type { StoryLine, TimelineEvent, TraceLine } from '@barksim/sim-core';
-import { listIn } from '../../model/message-fates.ts';
 
 const MAX_LINES = 3;
 /** Minimum number of unanswered messages worth reporting. */
@@ -19,7 +19,7 @@ export function describeSilence(
   const lastSent = new Map<string, TimelineEvent>();
   for (const event of events) {
     const { kind, node, from } = event.header;
-    if (kind === 'message') listIn(unanswered, `${from} ${node}`).push(event.header);
+    if (kind === 'message') addToGroup(unanswered, `${from} ${node}`, event.header);
     for (const line of event.lines) {
       if (line.kind !== 'send') continue;
       unanswered.delete(`${line.to} ${line.from}`);
@@ -45,8 +45,7 @@ export function describeSilence(
 
 /** Returns one report line per node that stopped replying, timestamped with the first message it didn't answer. */
 function describeUnanswered(unanswered: readonly TraceLine[]): StoryLine[] {
-  return [...new Set(unanswered.map(({ node }) => node))].map((receiver) => {
-    const received = unanswered.filter(({ node }) => node === receiver);
+  return [...groupBy(unanswered, ({ node }) => node)].map(([receiver, received]) => {
     const senders = [...new Set(received.map(({ from }) => from))].join(', ');
     const { type, i: eventIndex, atMicros } = received.toSorted((a, b) => a.i - b.i)[0]!;
     const messages = `${received.length} messages such as ${type} from ${senders}`;

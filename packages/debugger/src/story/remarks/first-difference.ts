@@ -1,7 +1,7 @@
 /** Finds the first call that differs between a run and the same run without faults. */
+import { groupBy } from '@barksim/checkers/internal';
 import { ScenarioError, type Micros, type SourcePlace, type Timeline } from '@barksim/sim-core';
 import { ActivityCollector } from '../../model/activity-collector.ts';
-import { listIn } from '../../model/message-fates.ts';
 import type { RunCall } from '../../model/run-activity.ts';
 import type { EventSentence } from '../../model/run-event.ts';
 import { UUID } from '../../rendering/short-values.ts';
@@ -20,7 +20,7 @@ type Normalize = (text: string | undefined) => string | undefined;
 
 export interface Difference {
   readonly atMicros: Micros;
-  /** What the fault-free run had instead: the reply that it got, or the request that the failing run never sent. */
+  /** The reply that the fault-free run got instead, or the request that the failing run never sent. */
   readonly text: string;
   /** The call whose result differs. Undefined if the difference is a missing call. */
   readonly fact?: CallFact;
@@ -61,8 +61,7 @@ export function findFirstDifference(
   const faultMicros = facts.find(({ kind }) => kind === 'fault')?.at.atMicros ?? 0;
   const normalize = normalizerOf(facts, healthy);
   const keyOf = ({ node, title }: RunCall): string => `${node} ${normalize(title)}`;
-  const unpaired = new Map<string, CallFact[]>();
-  for (const fact of facts.filter(isNetworkCall)) listIn(unpaired, keyOf(fact.call)).push(fact);
+  const unpaired = groupBy(facts.filter(isNetworkCall), ({ call }) => keyOf(call));
   const differences = healthy
     .filter(({ file }) => file === undefined)
     .flatMap((usual) => compare(unpaired.get(keyOf(usual))?.shift(), usual, normalize, wanted) ?? []);

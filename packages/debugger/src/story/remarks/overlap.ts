@@ -1,12 +1,13 @@
 /** Works out how the calls of two racing requests interleaved. */
 import { textAt } from '@barksim/sim-core';
 import { startOfRace } from '../../model/trace-facts.ts';
+import { listNames } from '../../rendering/values.ts';
 import type { Causes } from '../chain/causes.ts';
 import { touchSameData } from '../facts/accesses.ts';
 import { isCall, placeOf, type CallFact, type FactsOfRun } from '../facts/facts.ts';
 
 const MAX_TURNS = 4;
-const NAMES = ['the first', 'the second'];
+const NAMES = ['the first request', 'the second request'];
 /** Matches session commands, which don't touch any data. */
 const OF_SESSION = /^(BEGIN|START|COMMIT|ROLLBACK|SET|SHOW|login)\b.* to /;
 
@@ -78,10 +79,10 @@ function chooseCalls(calls: readonly CallFact[], held: CallFact | undefined): Ca
 
 function describeTurn({ owner, calls }: Turn, held: CallFact | undefined): string {
   const texts = calls.map((fact) => `${fact.call.kind}${placeOf(fact.call)}${fact === held ? ' [delayed]' : ''}`);
-  return `${NAMES[owner]}: ${texts.join(', ')}`;
+  return `${NAMES[owner]} issues ${listNames(texts)}`;
 }
 
 /** Returns a request's title and its handler's source line. Used for in-memory races, which have no calls to show. */
 function describeHandler({ call }: CallFact, owner: number): string {
-  return textAt(`${NAMES[owner]}: ${call.title}`, call.handlerPlaces?.[0]);
+  return textAt(`${NAMES[owner]} is ${call.title}`, call.handlerPlaces?.[0]);
 }

@@ -7,6 +7,7 @@ import { describeFault, describeGroups } from '../../rendering/fault-text.ts';
 import { describeEntryChange, nameOf } from '../../rendering/file-text.ts';
 import { describeLostWrites } from '../../rendering/lost-writes.ts';
 import { describeProgramEnd } from '../../rendering/trace-lines.ts';
+import { listNames } from '../../rendering/values.ts';
 import { excerpt, excerptChange } from '../facts/excerpts.ts';
 import { describeExit } from '../facts/exits.ts';
 import type { CrashEffect, FaultFact, LifeFact } from '../facts/facts.ts';
@@ -44,7 +45,8 @@ function describePlanned(
   const end = 'until' in fault && fault.until !== undefined ? formatMicros(fault.until) : 'the end';
   const { scope, remarks } = describeFault(fault, nodeNames, JSON.stringify, definition?.fields);
   if (fault.kind === 'partition') {
-    const groups = fault.groups.map((ids) => listNames(ids.map((id) => nodeNames[+id] ?? `${id}`)) || 'all others');
+    const names = fault.groups.map((ids) => ids.map((id) => nodeNames[+id] ?? `${id}`));
+    const groups = names.map((group) => listNames(group, MAX_NAMES) || 'all others');
     const effect =
       groups.length === 2
         ? `separates ${groups[0]} from ${groups[1]}`
@@ -52,12 +54,11 @@ function describePlanned(
     return { text: `Fault: a partition ${effect} until ${end}`, remarks };
   }
   if (fault.kind === 'isolation' && targets.length > 0 && !fault.except?.length) {
-    const subject = `${listNames(targets)} ${targets.length === 1 ? 'is' : 'are each'}`;
+    const subject = `${listNames(targets, MAX_NAMES)} ${targets.length === 1 ? 'is' : 'are each'}`;
     return { text: `Fault: ${subject} cut off from all other nodes until ${end}`, remarks };
   }
-  if (verbs !== undefined) {
-    return { text: `Fault: ${listNames(targets)} ${verbs[targets.length === 1 ? 0 : 1]} until ${end}` };
-  }
+  if (verbs !== undefined)
+    return { text: `Fault: ${listNames(targets, MAX_NAMES)} ${verbs[targets.length === 1 ? 0 : 1]} until ${end}` };
   if (definition !== undefined && definition.inWords === undefined)
     return { text: `Fault (${fault.kind})${scope && ` ${scope}`}: ${definition.summary}`, remarks };
   // A deploy is usually over long before its `until`.
@@ -65,11 +66,6 @@ function describePlanned(
   return {
     text: faultInWords(fault, nodeNames, definition) + (until === undefined ? '' : `, until ${formatMicros(until)}`),
   };
-}
-
-function listNames(names: readonly string[]): string {
-  if (names.length > MAX_NAMES) return `${names.slice(0, MAX_NAMES).join(', ')} and ${names.length - MAX_NAMES} more`;
-  return names.length < 2 ? names.join() : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 }
 
 export function lifeSentence({ node, change }: Pick<LifeFact, 'node' | 'change'>): EventSentence {

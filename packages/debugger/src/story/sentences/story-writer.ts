@@ -1,5 +1,6 @@
 /** Turns the calls, faults and events selected for a story into lines of text. */
-import { describeCallFault, formatDuration, formatMicros, MILLISECOND, textAt } from '@barksim/sim-core';
+import { addToGroup } from '@barksim/checkers/internal';
+import { counted, describeCallFault, formatDuration, formatMicros, MILLISECOND, textAt } from '@barksim/sim-core';
 import { describeSessionFact, nameSession } from '@barksim/wire';
 import { type EventSentence } from '../../model/run-event.ts';
 import { firstLineOf, queriedNamesOf, startOfRace } from '../../model/trace-facts.ts';
@@ -51,7 +52,7 @@ export class StoryWriter {
 
   /** Adds a remark about the result of a call or a statement. */
   addRemark(fact: Fact, remark: EventSentence | undefined): void {
-    if (remark !== undefined) this.#remarks.set(fact, [...(this.#remarks.get(fact) ?? []), remark]);
+    if (remark !== undefined) addToGroup(this.#remarks, fact, remark);
   }
 
   /**
@@ -83,7 +84,7 @@ export class StoryWriter {
       const parents = findParent(fact, shown)
         .map((parent) => this.#whenOf(parent).eventIndex)
         .filter((event) => event !== this.#whenOf(fact).eventIndex)
-        .map((event) => `for #${event}`);
+        .map((event) => `while handling #${event}`);
       const remarks = [...parents, ...this.#describeRepeats(fact, shown)];
       if (!isCall(fact)) {
         const sentence = this.#sentenceOf(fact, shown);
@@ -185,7 +186,7 @@ export class StoryWriter {
       remarks: [
         ...(step.type === 'statement' && step.tookMicros > 0 ? [`after ${formatDuration(step.tookMicros)}`] : []),
         ...(this.#whenOf(fact) === fact.at ? [] : [`executed at #${fact.at.eventIndex}`]),
-        ...(leftOut > 0 ? [`${leftOut} ${leftOut === 1 ? 'statement' : 'statements'} omitted`] : []),
+        ...(leftOut > 0 ? [`${counted(leftOut, 'statement')} omitted`] : []),
         ...this.#remarksOf(fact),
       ],
       ...(number !== undefined && {

@@ -37,9 +37,7 @@ export function contentAt(changes: readonly FieldChange[], index: number): Field
   return { values, replaced };
 }
 
-/**
- * Returns a field's columns. Never collapses the first entry that differs between nodes, or the first changed entry.
- */
+/** Returns a field's columns. Never collapses the first entry that differs between nodes, or the first to change. */
 export function arrangeEntries(contents: readonly FieldContent[]): EntryColumn[] {
   const keys = [...new Set(contents.flatMap(({ values, replaced }) => [...values.keys(), ...replaced.keys()]))];
   keys.sort((one, other) => ORDER.compare(String(one), String(other)));

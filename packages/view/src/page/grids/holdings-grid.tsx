@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import type { PageState } from '../state.ts';
 import { tableAt, type HoldingCell } from './holdings.ts';
-import { classesOf, NodeTable } from './node-table.tsx';
+import { classesOf, LegendEntry, NodeTable } from './node-table.tsx';
 
 export function HoldingsGrid({ state }: { state: PageState }): JSX.Element | null {
   const run = state.run.value;
@@ -22,23 +22,16 @@ export function HoldingsGrid({ state }: { state: PageState }): JSX.Element | nul
       </td>
     )),
   }));
+  const hasCorrupt = rows.some(({ cells }) => cells.some((cell) => cell?.isCorrupt));
   return (
     <section class="holdings" aria-label="Versions and leases">
       <div class="scroller" tabIndex={0}>
         <NodeTable state={state} head={{ cells: heads }} rows={drawn} />
       </div>
       <p class="captions legend">
-        <span>
-          <i class="holding leased" /> claims the lease
-        </span>
-        <span>
-          <i class="holding behind" /> older version
-        </span>
-        {rows.some(({ cells }) => cells.some((cell) => cell?.isCorrupt)) && (
-          <span>
-            <i class="holding corrupt" /> corrupt
-          </span>
-        )}
+        <LegendEntry look="holding leased" meaning="claims the lease" />
+        <LegendEntry look="holding behind" meaning="older version" />
+        {hasCorrupt && <LegendEntry look="holding corrupt" meaning="corrupt" />}
       </p>
     </section>
   );

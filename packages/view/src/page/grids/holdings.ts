@@ -22,12 +22,8 @@ export interface HoldingCell extends HeldItem {
 
 /** Returns the index of the first event after which a node holds an item, or 0 if there is none. */
 export function findFirstHolding({ holdings }: Pick<RunOverview, 'holdings'>): number {
-  const firsts = holdings.flatMap((changes) => changes.find(hasItems)?.since ?? []);
+  const firsts = holdings.flatMap((changes) => changes.find((change) => change.holdings?.length)?.since ?? []);
   return firsts.length === 0 ? 0 : Math.min(...firsts);
-}
-
-function hasItems({ holdings }: RunOverview['holdings'][number][number]): boolean {
-  return holdings !== null && holdings.length > 0;
 }
 
 /** Returns the table as it stands after the given event. */

@@ -6,7 +6,7 @@ import type { EntryFact, Replica } from '@barksim/sim-core';
 import { SideBadge } from '../side-badge.tsx';
 import { describeCuts, splitAt } from '../sides.ts';
 import type { PageState } from '../state.ts';
-import { useWidth } from '../use-width.ts';
+import { useSize } from '../use-size.ts';
 import {
   cellAt,
   chooseColumns,
@@ -18,7 +18,7 @@ import {
   type GridColumn,
   type GridRow,
 } from './logs.ts';
-import { classesOf, nameColumn, NodeTable, type NodeRow } from './node-table.tsx';
+import { classesOf, LegendEntry, nameColumn, NodeTable, type NodeRow } from './node-table.tsx';
 
 /** Sizes in rem. They must match the style sheet. */
 const CELL = 1.75;
@@ -27,7 +27,8 @@ const NARROW = 40;
 
 export function LogGrid({ state }: { state: PageState }): JSX.Element {
   const scroller = useRef<HTMLDivElement>(null);
-  const widthRems = useWidth(scroller).value / parseFloat(getComputedStyle(document.documentElement).fontSize);
+  const { width, rem } = useSize(scroller).value;
+  const widthRems = width / rem;
   const terms = useComputed(() => listTerms(state.run.value));
   const run = state.run.value;
   const index = state.event.value?.index ?? 0;
@@ -37,11 +38,8 @@ export function LogGrid({ state }: { state: PageState }): JSX.Element {
   const shown = rows.flatMap((row) => [row.replica ?? [], hasLost(row) ? row.before! : []].flat());
   const logs = shown.flatMap(({ log }) => log ?? []);
   const room = Math.floor((widthRems - (widthRems < NARROW ? HEADS.onPhones : HEADS.usual)) / CELL);
-  const columns = chooseColumns(
-    logs,
-    marks.map((mark) => mark.index),
-    room,
-  );
+  const markedIndexes = marks.map((mark) => mark.index);
+  const columns = chooseColumns(logs, markedIndexes, room);
   const split = splitAt(run, index);
   const grid: Grid = {
     columns,
@@ -68,11 +66,7 @@ export function LogGrid({ state }: { state: PageState }): JSX.Element {
       </>
     ),
     cells: columns.map((column) => (
-      <th
-        key={column.first}
-        scope="col"
-        class={classesOf({ marked: marks.some((mark) => mark.index === column.first) })}
-      >
+      <th key={column.first} scope="col" class={classesOf({ marked: markedIndexes.includes(column.first) })}>
         {nameColumn(column)}
       </th>
     )),
@@ -83,7 +77,7 @@ export function LogGrid({ state }: { state: PageState }): JSX.Element {
       node,
       role: replica?.role ?? 'starting',
       pinned: <Head grid={grid} replica={replica} before={before} />,
-      cells: <Cells grid={grid} replica={replica} marked={marked.map((mark) => mark.index)} />,
+      cells: drawCells(grid, replica?.log, marked),
     };
   };
   const drawn = rows.flatMap((row) =>
@@ -125,14 +119,8 @@ function colorOf({ terms }: Grid, term: number): string {
   return terms.includes(term) ? colorAt(terms.indexOf(term)) : '';
 }
 
-interface HeadProps {
-  readonly grid: Grid;
-  readonly replica: Replica | null;
-  readonly before?: Replica | undefined;
-}
-
 /** Shows a node's term, vote and commit index. Underlines changed values, and adds the on-disk value if it differs. */
-function Head({ grid, replica, before }: HeadProps): JSX.Element {
+function Head({ grid, replica, before }: Omit<GridRow, 'node'> & { grid: Grid }): JSX.Element {
   const { term, vote, stored, log } = replica ?? {};
   const value = (read: (each: Replica) => unknown, text: string | number | undefined): JSX.Element => {
     const Tag = replica !== null && before !== undefined && read(before) !== read(replica) ? 'ins' : 'span';
@@ -163,30 +151,15 @@ const OTHER_CELLS = {
   hole: { sign: '?', meaning: 'missing' },
 } as const;
 
-interface CellsProps {
-  readonly grid: Grid;
-  readonly replica: Replica | null;
-  readonly marked: readonly number[];
-}
-
-function Cells({ grid, replica, marked }: CellsProps): JSX.Element {
-  const log = replica?.log;
-  return (
-    <>
-      {grid.columns.map(({ first, last }) => {
-        const classes = {
-          'commit-index': last === log?.commitIndex,
-          marked: marked.includes(first),
-          folded: first < last,
-        };
-        return (
-          <td key={first} class={classesOf(classes)}>
-            <Cell grid={grid} cell={cellAt(log, first)} />
-          </td>
-        );
-      })}
-    </>
-  );
+function drawCells(grid: Grid, log: Replica['log'], marks: readonly EntryFact[]): JSX.Element[] {
+  return grid.columns.map(({ first, last }) => {
+    const marked = marks.some(({ index }) => index === first);
+    return (
+      <td key={first} class={classesOf({ 'commit-index': last === log?.commitIndex, marked, folded: first < last })}>
+        <Cell grid={grid} cell={cellAt(log, first)} />
+      </td>
+    );
+  });
 }
 
 function Cell({ grid, cell }: { grid: Grid; cell: GridCell }): JSX.Element {
@@ -214,24 +187,15 @@ function Cell({ grid, cell }: { grid: Grid; cell: GridCell }): JSX.Element {
 function Legend({ grid, cells }: { grid: Grid; cells: readonly GridCell[] }): JSX.Element | null {
   if (grid.columns.length === 0) return grid.hasLogs ? <p class="legend">All logs are empty.</p> : null;
   const others = Object.entries(OTHER_CELLS).filter(([kind]) => cells.some((cell) => cell.kind === kind));
+  const hasVolatile = cells.some((cell) => cell.kind === 'entry' && !cell.isStored);
   return (
     <p class="legend">
       <span>Each cell shows the entry's term.</span>
-      <span>
-        <i class="cell" /> committed
-      </span>
-      <span>
-        <i class="cell uncommitted" /> not committed
-      </span>
-      {cells.some((cell) => cell.kind === 'entry' && !cell.isStored) && (
-        <span>
-          <i class="cell uncommitted volatile" /> not on disk
-        </span>
-      )}
-      {others.map(([kind, { sign, meaning }]) => (
-        <span key={kind}>
-          <i class={`cell ${kind}`}>{sign}</i> {meaning}
-        </span>
+      <LegendEntry look="cell" meaning="committed" />
+      <LegendEntry look="cell uncommitted" meaning="not committed" />
+      {hasVolatile && <LegendEntry look="cell uncommitted volatile" meaning="not on disk" />}
+      {others.map(([kind, entry]) => (
+        <LegendEntry key={kind} look={`cell ${kind}`} {...entry} />
       ))}
     </p>
   );

@@ -73,6 +73,15 @@ export function NodeTable({ state, head, rows }: NodeTableProps): JSX.Element {
   );
 }
 
+/** One entry in a grid's legend: a sample cell, followed by its meaning. */
+export function LegendEntry({ look, sign, meaning }: { look: string; sign?: string; meaning: string }): JSX.Element {
+  return (
+    <span>
+      <i class={look}>{sign}</i> {meaning}
+    </span>
+  );
+}
+
 export function classesOf(flags: Readonly<Record<string, boolean>>): string {
   return Object.keys(flags)
     .filter((name) => flags[name])

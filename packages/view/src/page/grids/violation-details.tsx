@@ -1,27 +1,21 @@
 /** The side pane's summary of a violation in a log-based protocol: the nodes involved and the events behind it. */
 import type { JSX } from 'preact';
-import type { ReportedViolation } from '@barksim/sim-core';
+import { ListButton, Titled } from '../controls.tsx';
 import { textOf } from '../rows.ts';
 import type { PageState } from '../state.ts';
 
-interface Props {
-  readonly state: PageState;
-  readonly violation: ReportedViolation;
-}
-
-export function ViolationDetails({ state, violation }: Props): JSX.Element {
+export function ViolationDetails({ state }: { state: PageState }): JSX.Element {
   const { events, nodeNames } = state.run.value;
+  const violation = state.run.value.violation!;
   const details = state.details.value?.index === violation.eventIndex ? state.details.value : undefined;
   const evidence = events.find(({ index }) => index === violation.evidence && index !== violation.eventIndex);
-  const losses = events.flatMap(({ index, story = [] }) =>
-    story.filter(({ isLostWrite }) => isLostWrite).map(({ text }) => ({ index, text })),
-  );
   const link = (index: number, text: string): JSX.Element => (
-    <li key={`${index} ${text}`}>
-      <button type="button" onClick={() => state.goTo(index)}>
-        <b>{`#${index}`}</b> {text}
-      </button>
-    </li>
+    <ListButton key={`${index} ${text}`} onClick={() => state.goTo(index)}>
+      <b>{`#${index}`}</b> {text}
+    </ListButton>
+  );
+  const losses = events.flatMap(({ index, story = [] }) =>
+    story.filter(({ isLostWrite }) => isLostWrite).map(({ text }) => link(index, text)),
   );
   return (
     <section aria-label="Violation">
@@ -33,18 +27,10 @@ export function ViolationDetails({ state, violation }: Props): JSX.Element {
           </li>
         ))}
       </ul>
-      {evidence !== undefined && (
-        <>
-          <h3>Conflicts with</h3>
-          <ul>{link(evidence.index, textOf(evidence, true).replaceAll('\n', '; '))}</ul>
-        </>
-      )}
-      {losses.length > 0 && (
-        <>
-          <h3>Lost in a crash</h3>
-          <ul>{losses.toReversed().map(({ index, text }) => link(index, text))}</ul>
-        </>
-      )}
+      <Titled title="Conflicts with">
+        {evidence && <ul>{link(evidence.index, textOf(evidence, true).replaceAll('\n', '; '))}</ul>}
+      </Titled>
+      <Titled title="Lost in a crash">{losses.length > 0 && <ul>{losses.toReversed()}</ul>}</Titled>
     </section>
   );
 }

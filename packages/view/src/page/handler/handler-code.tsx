@@ -2,6 +2,7 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { TracedFunction, TracedRead } from '@barksim/debugger';
+import { Link } from '../controls.tsx';
 import type { PageState } from '../state.ts';
 
 /** The number of context lines to show around each executed line. */
@@ -20,9 +21,7 @@ export function HandlerCode({ state, eventIndex }: { state: PageState; eventInde
     <section class={isWide ? 'handler wide' : 'handler'} aria-label="Lines that ran">
       <h3>
         Lines that ran
-        <button type="button" class="link" onClick={() => setWide(!isWide)}>
-          {isWide ? 'Close' : 'Enlarge'}
-        </button>
+        <Link onClick={() => setWide(!isWide)}>{isWide ? 'Close' : 'Enlarge'}</Link>
       </h3>
       {trace!.isCut && <p class="meta">This event ran too long to record, so later lines and values are missing.</p>}
       <div tabIndex={0}>{functions}</div>

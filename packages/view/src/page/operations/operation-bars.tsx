@@ -6,7 +6,7 @@ import { formatMicros } from '@barksim/sim-core';
 import { FONT } from '../palette.ts';
 import type { PageState } from '../state.ts';
 import { TextMeasure } from '../text-height.ts';
-import { useWidth } from '../use-width.ts';
+import { useSize } from '../use-size.ts';
 import { chartAt, listBars, type OperationBar } from './chart.ts';
 
 /** Sizes in pixels. They must match the style sheet. */
@@ -17,7 +17,7 @@ const MAX_LABEL = 320;
 
 export function OperationBars({ state }: { state: PageState }): JSX.Element {
   const section = useRef<HTMLElement>(null);
-  const room = useWidth(section).value - NAMES;
+  const room = useSize(section).value.width - NAMES;
   const measure = useMemo(() => new TextMeasure(`600 ${TEXT}px ${FONT}`), []);
   const bars = useComputed(() => listBars(state.run.value)).value;
   const { events } = state.run.value;

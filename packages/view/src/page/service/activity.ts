@@ -34,12 +34,10 @@ export function listItems({ precomputed, sources }: ShownRun): PaneItems {
   return {
     calls,
     output,
-    source: sources.flatMap(({ file, text }) =>
-      text
-        .trimEnd()
-        .split(/\r?\n/)
-        .map((line, position) => ({ file, line: position + 1, text: line })),
-    ),
+    source: sources.flatMap(({ file, text }) => {
+      const lines = text.trimEnd().split(/\r?\n/);
+      return lines.map((line, position) => ({ file, line: position + 1, text: line }));
+    }),
     crashes: crashes.filter(({ files }) => files.length > 0),
     exposed: precomputed?.exposed ?? [],
   };

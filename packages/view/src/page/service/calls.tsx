@@ -1,10 +1,10 @@
 /** The table of requests, queries and file operations, and the detail view for the selected one. */
 import type { JSX } from 'preact';
 import { formatBody, type RunCall, type RunOverview } from '@barksim/debugger';
+import { Link, ListButton, Marked } from '../controls.tsx';
 import type { PageState } from '../state.ts';
 import { durationOf, outcomeOf, isFault, isHitIn } from './activity.ts';
 import { ItemTable } from './item-table.tsx';
-import { Marked } from './marked.tsx';
 
 export function CallTable({ state }: { state: PageState }): JSX.Element {
   const { service, words, run } = state;
@@ -65,11 +65,10 @@ export function CallDetails({ state, call }: { state: PageState; call: RunCall }
   const moments = call.isLocal ? [] : Object.entries({ sent: start, arrived: arrival, ended: end });
   const event = state.event.value;
   const isFaultInHeading = event !== undefined && isFault(event) && isHitIn(event, call);
-  const body = formatBody(call, request, true);
   const requestHeading = file ? 'File' : 'Request';
   const replyHeading = call.replies === 'unknown' ? `Next data from ${call.target}` : 'Reply';
   // For a query or command, the title would only repeat the body.
-  const hasTitle = body === '' || call.isCommand !== true;
+  const hasTitle = request.body === '' || call.isCommand !== true;
   return (
     <section aria-label="Selected request">
       <h3>{call.isSql ? 'Query' : requestHeading}</h3>
@@ -81,35 +80,25 @@ export function CallDetails({ state, call }: { state: PageState; call: RunCall }
             moment !== undefined && (
               <span key={name}>
                 {` · ${name} `}
-                <button type="button" class="link" onClick={() => service.select(moment.eventIndex, { call })}>
-                  {`#${moment.eventIndex}`}
-                </button>
+                <Link onClick={() => service.select(moment.eventIndex, { call })}>{`#${moment.eventIndex}`}</Link>
               </span>
             ),
         )}
         {parent !== undefined && (
           <>
             {' · for '}
-            <button type="button" class="link" onClick={() => service.selectCall(parent)}>
-              {parent.title}
-            </button>
+            <Link onClick={() => service.selectCall(parent)}>{parent.title}</Link>
           </>
         )}
       </p>
       {hasTitle && <pre class="title">{title}</pre>}
-      <Content content={{ ...request, body }} words={words.value} />
+      <Content call={call} content={request} words={words.value} />
       {fault !== undefined && !isFaultInHeading && <p class="busy">{describeFault(call)}</p>}
       <h3>{file ? 'Result' : replyHeading}</h3>
       <pre class="title">
         <Outcome call={call} run={run.value} /> <small>{durationOf(call, run.value)}</small>
       </pre>
-      {reply !== undefined && (
-        <Content
-          content={{ ...reply, body: formatBody(call, reply, false) }}
-          words={words.value}
-          isGrowing={end === undefined}
-        />
-      )}
+      {reply !== undefined && <Content call={call} content={reply} words={words.value} />}
     </section>
   );
 }
@@ -125,13 +114,11 @@ export function CallsInProgress({ state: { service, run } }: { state: PageState 
       <h3>In progress</h3>
       <ul>
         {calls.slice(0, MAX_IN_PROGRESS).map((call) => (
-          <li key={call.id}>
-            <button type="button" onClick={() => service.selectCall(call)}>
-              <b>{`#${call.start.eventIndex}`}</b> {call.title}{' '}
-              <small>{nodesOf(call) + (call.end?.isFailed === true ? ', later' : '')}</small>{' '}
-              {call.end?.isFailed !== false && <Outcome call={call} run={run.value} />}
-            </button>
-          </li>
+          <ListButton key={call.id} onClick={() => service.selectCall(call)}>
+            <b>{`#${call.start.eventIndex}`}</b> {call.title}{' '}
+            <small>{nodesOf(call) + (call.end?.isFailed === true ? ', later' : '')}</small>{' '}
+            {call.end?.isFailed !== false && <Outcome call={call} run={run.value} />}
+          </ListButton>
         ))}
         {calls.length > MAX_IN_PROGRESS && <li>{`and ${calls.length - MAX_IN_PROGRESS} more`}</li>}
       </ul>
@@ -140,15 +127,15 @@ export function CallsInProgress({ state: { service, run } }: { state: PageState 
 }
 
 interface ContentProps {
+  readonly call: RunCall;
   readonly content: RunCall['request'];
   readonly words: readonly string[];
-  /** Whether the body is still being received. */
-  readonly isGrowing?: boolean;
 }
 
-function Content({ content, words, isGrowing = false }: ContentProps): JSX.Element {
-  const { head = '', body, wholeBytes } = content;
-  const atLeast = isGrowing ? 'at least ' : '';
+function Content({ call, content, words }: ContentProps): JSX.Element {
+  const { head = '', wholeBytes } = content;
+  const body = formatBody(call, content);
+  const atLeast = content !== call.request && call.end === undefined ? 'at least ' : '';
   return (
     <>
       {body !== '' && (

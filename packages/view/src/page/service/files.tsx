@@ -3,9 +3,9 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { formatJson, isJson, type CrashedFile, type RunCrash } from '@barksim/debugger';
 import { formatMicros } from '@barksim/sim-core';
+import { Link, ListButton, Marked, Titled } from '../controls.tsx';
 import type { PageState } from '../state.ts';
 import { describeChange, splitAtDifference } from './activity.ts';
-import { Marked } from './marked.tsx';
 
 /** The number of characters of context to show on each side of a change in a long file. */
 const CONTEXT = 200;
@@ -50,9 +50,9 @@ function FileChange({ file, words }: { file: CrashedFile; words: readonly string
     if (!isChanged || isUnfolded || words.length > 0 || text.length <= 2 * CONTEXT)
       return <Marked text={text} words={words} />;
     const fold = (
-      <button type="button" class="link" onClick={() => setUnfolded(true)}>
+      <Link onClick={() => setUnfolded(true)}>
         {`${(text.length - CONTEXT).toLocaleString('en')} unchanged characters`}
-      </button>
+      </Link>
     );
     return <>{place === 'start' ? [fold, `\n…${text.slice(-CONTEXT)}`] : [`${text.slice(0, CONTEXT)}…\n`, fold]}</>;
   };
@@ -88,22 +88,11 @@ function FileChange({ file, words }: { file: CrashedFile; words: readonly string
 }
 
 /** Lists the files damaged by the selected event. */
-export function DamagedFiles({ state }: { state: PageState }): JSX.Element | null {
-  const { service } = state;
-  const files = service.damagedFiles.value;
-  if (files.length === 0) return null;
-  return (
-    <>
-      <h3>Files</h3>
-      <ul>
-        {files.map((file, position) => (
-          <li key={position}>
-            <button type="button" onClick={() => service.showPane('crashes')}>
-              <code>{file.path}</code> <span class="bad">{describeChange(file)}</span>
-            </button>
-          </li>
-        ))}
-      </ul>
-    </>
-  );
+export function DamagedFiles({ state: { service } }: { state: PageState }): JSX.Element {
+  const items = service.damagedFiles.value.map((file, position) => (
+    <ListButton key={position} onClick={() => service.showPane('crashes')}>
+      <code>{file.path}</code> <span class="bad">{describeChange(file)}</span>
+    </ListButton>
+  ));
+  return <Titled title="Files">{items.length > 0 && <ul>{items}</ul>}</Titled>;
 }

@@ -3,6 +3,7 @@ import type { ComponentChildren, JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { EventMoment } from '@barksim/debugger';
 import { formatMicros } from '@barksim/sim-core';
+import { Link } from '../controls.tsx';
 
 /** The number of rows initially rendered on each side of the current row. */
 const REACH = 150;
@@ -32,9 +33,7 @@ export function ItemTable<Item>(props: ItemTableProps<Item>): JSX.Element {
     count > 0 && (
       <tr>
         <td colSpan={columns.length + 1}>
-          <button type="button" class="link" onClick={() => setReach(reach * 2)}>
-            {`${count.toLocaleString('en')} ${which}`}
-          </button>
+          <Link onClick={() => setReach(reach * 2)}>{`${count.toLocaleString('en')} ${which}`}</Link>
         </td>
       </tr>
     );

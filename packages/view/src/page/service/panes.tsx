@@ -2,11 +2,11 @@
 import { formatJson } from '@barksim/debugger';
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { Link, Marked, Switch } from '../controls.tsx';
 import type { PageState } from '../state.ts';
 import { CallTable } from './calls.tsx';
 import { FilesPane } from './files.tsx';
 import { ItemTable } from './item-table.tsx';
-import { Marked } from './marked.tsx';
 import type { Pane } from './service-state.ts';
 import { SourcePane } from './source.tsx';
 
@@ -77,16 +77,17 @@ function ConsolePane({ state }: { state: PageState }): JSX.Element {
   const nodes = state.run.value.nodeNames.filter((name) => output.some(({ node }) => node === name));
   const [chosen, choose] = useState<string | undefined>(undefined);
   const shown = nodes.find((node) => node === chosen);
+  const options = ['All', ...nodes];
   return (
     <>
       {nodes.length > 1 && (
-        <div class="choices" role="group" aria-label="Process">
-          {[undefined, ...nodes].map((node) => (
-            <button key={node ?? ''} type="button" aria-pressed={node === shown} onClick={() => choose(node)}>
-              {node ?? 'All'}
-            </button>
-          ))}
-        </div>
+        <Switch
+          look="choices"
+          label="Process"
+          options={options}
+          chosen={options.indexOf(shown ?? 'All')}
+          onChoose={(at) => choose(nodes[at - 1])}
+        />
       )}
       <ItemTable
         label="Console"
@@ -117,9 +118,7 @@ function ValuesPane({ state }: { state: PageState }): JSX.Element {
         {state.run.value.violation === null ? (
           'the end of the run'
         ) : (
-          <button type="button" class="link" onClick={() => state.goToViolation()}>
-            the violation
-          </button>
+          <Link onClick={() => state.goToViolation()}>the violation</Link>
         )}
       </p>
       {state.service.found.value.exposed.map(({ node, name, value }) => (

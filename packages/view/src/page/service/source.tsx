@@ -2,9 +2,9 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { SourcePlace } from '@barksim/sim-core';
+import { Link, Marked, Switch } from '../controls.tsx';
 import type { PageState } from '../state.ts';
 import type { SourceLine } from './activity.ts';
-import { Marked } from './marked.tsx';
 
 /** The number of context lines on each side of an excerpt's main line. */
 const CONTEXT = 2;
@@ -21,18 +21,13 @@ export function SourcePane({ state }: { state: PageState }): JSX.Element {
   useEffect(() => {
     if (place !== undefined) choose(place.file);
   }, [place]);
-  const shown = files.find((file) => file === chosen) ?? files[0];
+  const shown = Math.max(0, files.indexOf(chosen ?? ''));
   return (
     <>
-      <div class="choices" role="group" aria-label="File">
-        {files.map((file) => (
-          <button key={file} type="button" aria-pressed={file === shown} onClick={() => choose(file)}>
-            {file}
-          </button>
-        ))}
+      <Switch look="choices" label="File" options={files} chosen={shown} onChoose={(at) => choose(files[at])}>
         {place === undefined && <small>The selected event has no known source line.</small>}
-      </div>
-      <Lines state={state} lines={source.filter(({ file }) => file === shown)} />
+      </Switch>
+      <Lines state={state} lines={source.filter(({ file }) => file === files[shown])} />
     </>
   );
 }
@@ -52,9 +47,7 @@ export function SourceExcerpt({ state }: { state: PageState }): JSX.Element | nu
     <section aria-label="Source of the event">
       <h3>Source</h3>
       {service.panes.value.includes('source') ? (
-        <button type="button" class="link" onClick={() => service.showPane('source')}>
-          {nameOf(place)}
-        </button>
+        <Link onClick={() => service.showPane('source')}>{nameOf(place)}</Link>
       ) : (
         nameOf(place)
       )}
@@ -64,13 +57,9 @@ export function SourceExcerpt({ state }: { state: PageState }): JSX.Element | nu
           {stack.map((each, depth) => (
             <span key={depth}>
               {depth > 0 && ' ← '}
-              <button
-                type="button"
-                class="link"
-                onClick={() => service.select(state.event.value!.index, { call, place: each })}
-              >
+              <Link onClick={() => service.select(state.event.value!.index, { call, place: each })}>
                 {nameOf(each)}
-              </button>
+              </Link>
             </span>
           ))}
         </p>
@@ -89,14 +78,9 @@ function Lines({ state, lines }: { state: PageState; lines: readonly SourceLine[
       {lines.map((line) => (
         <div key={nameOf(line)} class={nameOf(line) === current ? 'current' : undefined}>
           {visited.has(nameOf(line)) ? (
-            <button
-              type="button"
-              class="link"
-              title="Go to the next event at this line"
-              onClick={() => service.selectPlace(line)}
-            >
+            <Link title="Go to the next event at this line" onClick={() => service.selectPlace(line)}>
               {line.line}
-            </button>
+            </Link>
           ) : (
             <small>{line.line}</small>
           )}
