@@ -4,7 +4,6 @@ import * as names from '../../src/raft/properties/property-names.ts';
 import { newReferenceStore } from '../../src/raft/properties/reference/reference-store.ts';
 import { checkExpiredSessions } from '../../src/raft/properties/clients/reply-checks.ts';
 import { SentMessages } from '../../src/raft/properties/observed/sent-messages.ts';
-import { newWatchedNode } from '../../src/raft/properties/observed/watched-node.ts';
 import type { FakeCluster } from './fake-view.ts';
 import { handle, noOp, put } from './fake-view.ts';
 import { applied, committed, replicated, withOptions } from './replicated-cluster.ts';
@@ -403,20 +402,10 @@ describe("a leader's replies", () => {
       sometimes: () => undefined,
       inconclusive: () => undefined,
     };
-    const [state] = cluster.states;
     const reportExpired = (client: number, session: number) => {
       const sent = new SentMessages();
       sent.add(0, client, { type: 'session-expired', session, sequence: 1 }, 5, cluster.view);
-      const event = {
-        view: cluster.view,
-        report,
-        clusterSize: 5,
-        node: 0,
-        state: state!,
-        before: newWatchedNode(),
-        sent,
-      };
-      checkExpiredSessions(event, store);
+      checkExpiredSessions({ view: cluster.view, report, node: 0, sent }, store);
     };
     store.sessions!.open.push({ client: 5, session: 2, usedAtMicros: 0 });
     for (const [client, session] of [

@@ -38,7 +38,10 @@ function isAwaited({ client, session, sequence }: LogEntry, view: WorldView): bo
  * Checks that each session a node reports as expired is also closed in `store`, the checker's own copy of the state.
  * `store` must have applied at least as many entries as the node. More is fine, because sessions never reopen.
  */
-export function checkExpiredSessions({ node, sent, view, report }: RaftEvent, store: ReferenceStore): void {
+export function checkExpiredSessions(
+  { node, sent, view, report }: Pick<RaftEvent, 'node' | 'sent' | 'view' | 'report'>,
+  store: ReferenceStore,
+): void {
   for (const { client, session } of sent.expiredSessions) {
     if (store.sessions === null || !isOpen(store.sessions, client, session)) continue;
     report.violation(
