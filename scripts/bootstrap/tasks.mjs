@@ -1,5 +1,5 @@
 // @ts-check
-/** What each npm script does. A task reports failure through `process.exitCode`. */
+/** Implements the npm scripts. A task reports failure through `process.exitCode`. */
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { runChild, runTool } from './child.mjs';

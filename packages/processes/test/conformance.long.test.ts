@@ -1,4 +1,4 @@
-/** Tests the conformance runner. Node's own suite isn't in this repository, so two small files stand in for it. */
+/** Tests the conformance runner on two small files, because Node's own suite isn't in this repository. */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';

@@ -40,7 +40,7 @@ export interface Checker {
   readonly countedAs?: string | undefined;
   /** Returns a copy of the check with a different `countedAs`. Only single-property checks support this. */
   readonly countAs?: (name: string) => Checker;
-  /** The properties whose violation is user-visible harm, such as data loss. Default: none. */
+  /** The properties whose violation causes user-visible harm, such as data loss. Default: none. */
   readonly harms?: Harms;
   /** Whether a run without a fixed duration continues until the check holds. */
   readonly waits?: boolean;

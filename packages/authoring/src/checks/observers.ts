@@ -21,7 +21,7 @@ export type CreateObserver<Settings = any> = (view: WorldView, report: Reporter,
  * Returns a check that creates an observer for each run. An observer can inspect sent messages and disks, keep its own
  * state, and report on any number of properties. It is the fastest kind of check.
  *
- * `harms` lists the properties whose violation is user-visible harm, such as data loss. With `--only-harm`, the
+ * `harms` lists the properties whose violation causes user-visible harm, such as data loss. With `--only-harm`, the
  * observer keeps running after it reports any other violation. If it throws after that, the run is inconclusive.
  *
  * @example

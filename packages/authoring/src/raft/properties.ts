@@ -139,8 +139,8 @@ export const SOUND_WITH_LAG: ReadonlySet<RaftProperty> = new Set([
 ] as const);
 
 /**
- * The properties whose violation is user-visible harm. The rest are internal invariants: even a leader that is missing
- * a committed entry might be replaced before it overwrites anything.
+ * The properties whose violation causes user-visible harm. The rest are internal invariants: even a leader that is
+ * missing a committed entry might be replaced before it overwrites anything.
  */
 export const HARMS_OF_RAFT = {
   'raft/election-safety': 'two-leaders',

@@ -53,7 +53,7 @@ const DEFAULT_EXAMINED_PER_TITLE = 200;
 export interface CampaignOptions {
   readonly scenario: Scenario;
   readonly seeds: SeedSequence;
-  /** Named seeds, which stand for specific test cases, to run before `seeds`. Default: the scenario's. */
+  /** Named seeds to run before `seeds`. Each one identifies a specific test case. Default: the scenario's. */
   readonly namedSeeds?: readonly string[] | undefined;
   /** Whether this is one shard of a larger campaign. If so, `barksim merge` checks for untested parts later. */
   readonly isShard?: boolean;
@@ -90,7 +90,10 @@ export interface CampaignOptions {
   readonly returnsBroken?: boolean;
   /** Stops the campaign early. The result contains the failures so far. */
   readonly signal?: AbortSignal;
-  /** Called when the fault-free run reveals an untested part of the scenario. Not called if the campaign ends there. */
+  /**
+   * Called when the fault-free run reveals an untested part of the scenario. Not called if the campaign stops after
+   * that run.
+   */
   readonly onGap?: (gap: Gap) => void;
   /** Called for each violation, in seed order, before the seed is rerun. */
   readonly onViolation?: (violation: ViolatingSeed) => void;

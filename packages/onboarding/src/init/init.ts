@@ -225,7 +225,7 @@ async function followAnswer(context: Context, service: Package, typed: string): 
   if (!answer) {
     const line = barksimLine(project, "init --yes --data 'ANSWER'");
     const advice =
-      source === undefined ? `To tell it, run \`${line}\`.` : 'To save the copy without being asked, add --yes.';
+      source === undefined ? `To answer, run \`${line}\`.` : 'To save the copy without being asked, add --yes.';
     printParagraph(
       terminal,
       `Setup is not finished: \`init\` needs to know what creates your tables and seed data. ${advice}`,

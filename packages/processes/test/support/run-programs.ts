@@ -16,7 +16,7 @@ import { testProcess, type TestProcess, type TestProcessOptions } from './test-p
 
 export interface ProgramRun {
   readonly report: RunReport;
-  /** What each node printed, without source locations. */
+  /** Each node's output, without source locations. */
   readonly output: Readonly<Record<string, readonly string[]>>;
   /** The output including source locations. */
   readonly rawOutput: readonly string[];

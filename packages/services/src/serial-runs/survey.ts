@@ -118,8 +118,8 @@ export class Survey {
   }
 
   /**
-   * Whether two steps write different data. Unlike a recorded request, a step written as a function may touch different
-   * rows each time, so it conflicts with any step that writes to the same table.
+   * Whether two steps are independent and write disjoint rows. Unlike a recorded request, a step written as a function
+   * may touch different rows each time, so it conflicts with any step that writes to the same table.
    */
   areApart(one: PlannedStep, other: PlannedStep): boolean {
     if (one === other || this.needs(one, other) || this.needs(other, one)) return false;

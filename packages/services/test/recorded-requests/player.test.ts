@@ -1,4 +1,4 @@
-/** Replays recordings against a function that stands in for the service. */
+/** Replays recordings against a fake service. */
 import fs from 'node:fs';
 import { SECOND } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';

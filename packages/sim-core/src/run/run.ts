@@ -35,7 +35,7 @@ export interface RunOptions {
   readonly focus?: string;
   /** Ends the run as soon as a built-in rule reports the finding whose title is given in the `focus` option. */
   readonly endsAtFocus?: boolean;
-  /** Forces the run to end with a liveness phase, in which faults stop on some nodes, which must then make progress. */
+  /** Forces the run to end with a liveness phase, in which some nodes are healed and must then make progress. */
   readonly liveness?: boolean;
   /**
    * Continues past violated internal invariants, and only fails on user-visible harm such as data loss. An exception in
@@ -102,8 +102,8 @@ export interface RunReport {
    * - `fault/<kind>`: faults that started
    * - `effect/<kind>`: how often a fault of this kind had an effect
    * - `idle/<kind>`: 1 if faults of this kind started, but had no effect
-   * - `unfired/<kind>`: planned faults that did not start, because no node had the role, the budget did not allow
-   *   them, or the run had ended
+   * - `unfired/<kind>`: planned faults that did not start, because no node had the role, they would have exceeded
+   *   `faults.atMost` or `faults.budget`, or the run had ended
    * - `role/<name>`, `unplayed-role/<name>`: how often a fault did or didn't find a node with this role
    * - `trigger/<moment>`: faults added by triggers
    * - `network/<outcome>`: messages with this outcome

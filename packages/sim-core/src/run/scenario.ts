@@ -185,7 +185,7 @@ export interface Scenario extends FindingPolicy {
   /** Default duration of a run. */
   readonly durationMicros: Micros;
   readonly bugs: readonly PlantedBug[];
-  /** The properties whose violation is user-visible harm. All others are internal invariants. Default: none. */
+  /** The properties whose violation causes user-visible harm. All others are internal invariants. Default: none. */
   readonly harms?: Harms;
   /** Coverage points that a few hundred seeds should hit, such as fault kinds and names passed to `sometimes`. */
   readonly expectedCoverage: readonly string[];
@@ -234,7 +234,7 @@ export interface Scenario extends FindingPolicy {
    * shrinker never shortens a run that fails a final check.
    */
   earliestEndMicros?(plan: Plan): Micros;
-  /** For scenarios with no fixed duration, returns when a run ends unless a check needs more time. */
+  /** For scenarios with no fixed duration, returns the run's planned end time. A check can extend the run. */
   readonly plannedEndMicros?: ((plan: Plan) => Micros) | undefined;
   /** Returns the cluster and bounds for `barksim explore`. Absent if the scenario doesn't support that command. */
   exploreScope?(): ExploreScope;

@@ -79,7 +79,7 @@ function checkWrite(context: ObserverContext, record: OperationRecord, result: M
   const candidates = files.map(({ fileId }) => `file ${fileId}`).join(', then ');
   report.violation(
     WRITE_WHOLE,
-    `the acknowledged write to ${record.operation.path} goes to a single file that the path referred to`,
+    `the acknowledged write to ${record.operation.path} goes to a single file that has, or recently had, that path`,
     `${view.nameOf(record.client)} wrote to file ${written.join(' and file ')}; the path referred to ${candidates}`,
     [record.client],
   );

@@ -92,7 +92,7 @@ export function mergeCloseTimes(
 }
 
 /**
- * Whether two timestamps count as equal, because they differ by little more than the run's duration. Rounded timestamps
+ * Whether two timestamps count as equal: they differ by at most the run's duration plus one second. Rounded timestamps
  * may differ by more. For example, two dates can be a whole day apart if the run crosses midnight.
  */
 function areClose(earlier: number, later: number, { fromMillis, untilMillis }: Span): boolean {

@@ -300,7 +300,7 @@ export function describeCallFault(fact: CallFaultFact): string {
       return `sends ${kind} and gets the reply ${duration} late`;
     case 'hold': {
       const competitor = awaits === call ? 'another such call' : awaits;
-      return `sends ${kind}, which is held back until ${competitor} is sent (timeout: ${duration})`;
+      return `sends ${kind}, which is held back until ${competitor} is sent (for at most ${duration})`;
     }
     case 'pause':
       return `pauses for ${duration} ${after}`;
