@@ -21,7 +21,10 @@ export interface ChangedPlan {
 
 const CRASH_MICROS = SECOND;
 
-/** Returns the changed plan. Throws ChangeError if the change doesn't apply to its event, or comes too late. */
+/**
+ * Returns the changed plan. The change's event, node and fault must exist. Throws ChangeError if the change doesn't
+ * apply to its event, or comes too late.
+ */
 export function changePlan(timeline: Timeline, change: BranchChange): ChangedPlan {
   const { plan } = timeline;
   if (change.action === 'without')

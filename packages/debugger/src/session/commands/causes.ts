@@ -1,4 +1,5 @@
 /** Commands that trace an event back to its causes. */
+import { DivergenceError } from '@barksim/sim-core';
 import { findLastWrite, type StatePath } from '@barksim/sim-core/internal';
 import type { DebugCursor } from '../../cursor/debug-cursor.ts';
 import { START } from '../../model/describe-event.ts';
@@ -51,12 +52,18 @@ function describeAt({ cursor, style }: CommandContext, event: number): string {
   return describeEvent(cursor.headerAt(event) ?? START.header, style);
 }
 
-/** Formats a value from a node's state. Adds the node's name if reports take the value for a node id. */
+/** Formats a value from a node's state. Adds the node's name if the value appears to be a node id. */
 function describeBlamed({ model, end }: DebugCursor, path: StatePath, value: unknown): string {
   const text = inOneLine(value, VALUE_WIDTH);
   if (typeof value !== 'number' || model.nodes.names[value] === undefined) return text;
-  const name = model.narrate(end - MAX_EVENTS, end).fields.ids.nameOfValue(path, value);
-  return name === undefined ? text : `${text} (${name})`;
+  try {
+    const name = model.narrate(end - MAX_EVENTS, end).fields.ids.nameOfValue(path, value);
+    return name === undefined ? text : `${text} (${name})`;
+  } catch (error) {
+    // A replay that records states can diverge after the current event. The name isn't worth ending the session.
+    if (error instanceof DivergenceError) return text;
+    throw error;
+  }
 }
 
 const blame: Command = {

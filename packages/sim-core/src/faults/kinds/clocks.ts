@@ -1,7 +1,7 @@
 /** Clock faults. Each node has a wall clock and a monotonic clock, and a fault can affect either or both. */
 import type { ClockChoice } from '../../clock/sim-clock.ts';
 import { NODES_FIELD, type FaultField, type FaultWindow } from '../../values/fault-data.ts';
-import { formatDuration, formatMicros, SECOND, type Micros } from '../../values/time.ts';
+import { formatDuration, SECOND, type Micros } from '../../values/time.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
 import { choice, type NodesFault } from '../fault-fields.ts';
 
@@ -45,8 +45,8 @@ const clockDrift: FaultDefinition<ClockDriftFault> = {
   inWords({ nodes, driftPpm, clock = 'both', until }, namesOf) {
     const speed = `${Math.abs(driftPpm) / 10_000}% ${driftPpm < 0 ? 'slower' : 'faster'}`;
     const clocks = clock === 'both' ? 'clocks' : `${clock} clock`;
-    const end = until === undefined ? 'permanently' : `until ${formatMicros(until)}`;
-    return `the ${clocks} on ${namesOf(nodes)} ${clock === 'both' ? 'run' : 'runs'} ${speed}, ${end}`;
+    const end = until === undefined ? ', permanently' : '';
+    return `the ${clocks} on ${namesOf(nodes)} ${clock === 'both' ? 'run' : 'runs'} ${speed}${end}`;
   },
   takesEffectImmediately: true,
   applyToClock(fault, clock) {

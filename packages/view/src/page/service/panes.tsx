@@ -77,15 +77,14 @@ function ConsolePane({ state }: { state: PageState }): JSX.Element {
   const nodes = state.run.value.nodeNames.filter((name) => output.some(({ node }) => node === name));
   const [chosen, choose] = useState<string | undefined>(undefined);
   const shown = nodes.find((node) => node === chosen);
-  const options = ['All', ...nodes];
   return (
     <>
       {nodes.length > 1 && (
         <Switch
           look="choices"
           label="Process"
-          options={options}
-          chosen={options.indexOf(shown ?? 'All')}
+          options={['All', ...nodes]}
+          chosen={shown === undefined ? 0 : nodes.indexOf(shown) + 1}
           onChoose={(at) => choose(nodes[at - 1])}
         />
       )}
