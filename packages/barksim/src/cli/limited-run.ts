@@ -14,7 +14,7 @@ export interface LimitedRun extends RunToLimit {
 
 /**
  * Calls `work`, which executes the run. Rejects with SeedTimeoutError if the run doesn't finish in time. The trace is
- * saved even then, because it shows what the run was doing. It is discarded if `work` throws.
+ * saved if the run ends or stops between events, and discarded if it throws or has to be terminated.
  */
 export function runLimited<Result>(run: LimitedRun, work: () => Result): Promise<Result> {
   const unfinished = run.trace?.unfinished;
@@ -29,7 +29,8 @@ async function execute<Result>(run: LimitedRun, work: () => Result): Promise<Res
     trace?.discard();
     throw error;
   });
-  trace?.complete();
+  if (ended.end === 'done' || ended.end === 'stopped') trace?.complete();
+  else trace?.discard();
   if (ended.end === 'done') return ended.result;
   if (ended.end === 'stopped') throw new SeedTimeoutError(ended.message);
   const placed = await describeEndlessRun(run, catalogUrl, limitMillis);

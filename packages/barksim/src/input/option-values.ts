@@ -45,7 +45,7 @@ export function asPath(typed: string): string {
 
 const EXTENSIONS = {
   html: ['.html', '.htm'],
-  jsonl: ['.jsonl', '.ndjson', '.json', '.log'],
+  jsonl: ['.jsonl', '.ndjson', '.log'],
   mermaid: ['.mmd', '.mermaid', '.md', '.txt'],
   svg: ['.svg'],
   perfetto: ['.json'],

@@ -62,8 +62,7 @@ describe('a slow run stops between events', () => {
 it.each(['scope', 'reaction', 'queued'])(
   'a handler that never returns is terminated and reported: %s',
   async (name) => {
-    const { status, stdout, stderr } = await spawnBarksim(['run', `app=${name}.ts`, '--trace', 'run.jsonl', ...LIMIT]);
-    expect(readTrace().at(-1)).toMatchObject({ kind: 'timer', node: 'app' });
+    const { status, stdout, stderr } = await spawnBarksim(['run', `app=${name}.ts`, ...LIMIT]);
     expect(stdout).toContain(`starts (${name}.ts:4)`);
     expect([status, stderr]).toEqual([4, expect.stringContaining(`infinite loop. It is in spin (${name}.ts:5)`)]);
   },
@@ -77,7 +76,7 @@ describe('a run that never finishes', () => {
     expect(ended.status).toBe(4);
     expect(ended.stderr).toMatch(/cannot run odd\/spinning, seed 0: .*0\.1 s of .*in build \(.*tiny\.sim\.mjs:\d+\)/);
     expect(parsed(ended)).toMatchObject({ verdict: 'error', violations: [] });
-    expect(filesIn('.').filter((name) => !/\.(mjs|ts)$/.test(name))).toEqual(['run.jsonl']);
+    expect(filesIn('.').filter((name) => !/\.(mjs|ts)$/.test(name))).toEqual([]);
   });
 
   it('cannot be debugged', async () => {

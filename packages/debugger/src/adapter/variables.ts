@@ -21,16 +21,23 @@ export function variable(name: string, value: string, variablesReference = 0): D
 }
 
 export class Variables {
-  #containers: { readonly children: () => Children; readonly place: StatePlace | undefined }[] = [];
+  readonly #containers = new Map<
+    number,
+    { readonly children: () => Children; readonly place: StatePlace | undefined }
+  >();
+  /** References are never reused, because old results stay in the editor's console, where they can be expanded. */
+  #lastReference = 0;
 
   /** Invalidates all references. Call this when the position changes, since the editor then refetches everything. */
   clear(): void {
-    this.#containers = [];
+    this.#containers.clear();
   }
 
   /** Registers an expandable variable, and returns the reference that the editor uses to request its children. */
   add(children: () => Children, place?: StatePlace): number {
-    return this.#containers.push({ children, place });
+    this.#lastReference += 1;
+    this.#containers.set(this.#lastReference, { children, place });
+    return this.#lastReference;
   }
 
   /** Like `add`, but returns 0 for a primitive. If the value is in a node's state, `place` is its location there. */
@@ -47,12 +54,12 @@ export class Variables {
   }
 
   childrenOf(reference: number): Children {
-    return this.#containers[reference - 1]?.children() ?? [];
+    return this.#containers.get(reference)?.children() ?? [];
   }
 
   /** Returns a child's location in its node's state, or undefined if it isn't part of any state. */
   placeOf(reference: number, name: string): StatePlace | undefined {
-    const place = this.#containers[reference - 1]?.place;
+    const place = this.#containers.get(reference)?.place;
     return place && { ...place, path: [...place.path, toKey(name)] };
   }
 }

@@ -11,6 +11,8 @@ interface Content {
   readonly text?: string;
   readonly params?: Pairs;
   readonly encoding?: string;
+  /** A custom field for requests, because HAR only defines `encoding` for responses. */
+  readonly _encoding?: string;
 }
 
 interface Entry {
@@ -91,7 +93,7 @@ function toService(all: readonly Entry[], service: URL): readonly Entry[] {
 
 function requestOf({ request: { method, url, headers, postData } }: Entry, service: URL): HttpRequest {
   const { pathname, search, origin } = new URL(url);
-  const encoding = postData?.encoding === 'base64' ? 'latin1' : 'utf8';
+  const encoding = isBase64(postData) ? 'latin1' : 'utf8';
   const kept = headersOf(headers.filter(({ name }) => !DROPPED_HEADER.test(name.toLowerCase())));
   // Frameworks reject cross-origin forms, and the recording may come from a preview server on a different port.
   if (kept['origin'] === origin && LOOPBACK.test(service.hostname)) kept['origin'] = service.origin;
@@ -108,8 +110,12 @@ function headersOf(pairs: Pairs): Record<string, string> {
   return collectHeaders(pairs.map(({ name, value }) => [name, value]));
 }
 
+function isBase64(content: Content | undefined): boolean {
+  return (content?.encoding ?? content?.['_encoding']) === 'base64';
+}
+
 function textOf(content: Content | undefined, encoding: BufferEncoding): string {
   const fields = (content?.params ?? []).map(({ name, value }): [string, string] => [name, value]);
   const text = content?.text || String(new URLSearchParams(fields));
-  return content?.encoding === 'base64' ? Buffer.from(text, 'base64').toString(encoding) : text;
+  return isBase64(content) ? Buffer.from(text, 'base64').toString(encoding) : text;
 }
