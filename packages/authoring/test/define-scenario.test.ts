@@ -212,6 +212,7 @@ describe('a scenario gives a clear message', () => {
 
   it.each<[string, object]>([
     ["`answers.answer` didn't return an object", { answers: { answer() {} } }],
+    ['`answers.answer` returned no `id`', { answers: { answer: () => ({ result: null }) } }],
     ["`request` didn't return a pair", { request: (request: unknown) => request }],
     ["there is a handler for 'anwser'", { answers: { anwser() {} } }],
   ])('for clients: %s', (message, mistake) => {

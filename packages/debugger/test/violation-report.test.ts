@@ -41,6 +41,11 @@ describe('a violation report', () => {
     expect(report).toContain('Fault (drop): every message from n1 to n2');
   });
 
+  it('says so if shrinking removed no events', () => {
+    const foundIn = { events: failure.violation.eventIndex };
+    expect(describeFailure({ ...failure, foundIn }, undefined)).toContain('; not shortened by shrinking');
+  });
+
   it('does not exceed its width', () => {
     const wide = { ...failure, violation: { ...failure.violation, seen: 'a very long sentence '.repeat(20).trim() } };
     const lines = describeFailure(wide, 'barksim replay', { width: 60, events: 60 }).split('\n');

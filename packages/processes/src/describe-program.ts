@@ -17,7 +17,7 @@ import { overlayOf, type Build } from './paths/build-overlay.ts';
 import { standingOf } from './paths/git-files.ts';
 import { isInside, toSimulatedPath } from './paths/paths.ts';
 import { findIgnoredPart, INSTALLED } from './paths/visibility.ts';
-import { absolutePathOf, findFile, isBarksimBuild, packageDirectoryOf } from './program-files.ts';
+import { absolutePathOf, findFile, findProgramFile, isBarksimBuild, packageDirectoryOf } from './program-files.ts';
 
 /** The nodes of a scenario. Their names are the host names of the simulated network. */
 export interface ProcessCluster {
@@ -145,7 +145,7 @@ export function describeProgram(
   base: string,
 ): (group: string, cluster: ProcessCluster) => GuestOptions {
   const { env = {}, args = [], waitFor = [], replace = {}, patch = {}, build } = options;
-  const absolute = build === undefined ? findFile('program file', file, base) : absolutePathOf(file, base);
+  const absolute = build === undefined ? findProgramFile(file, base) : absolutePathOf(file, base);
   if (options.replace !== undefined) findFile('source file for `replace`:', file, base);
   const { nodeOptions = [], visibleFiles = [], substitutes = {}, addons = {} } = options;
   const { maxDescriptors } = options;
@@ -213,7 +213,7 @@ export function prepareProgram(file: string | URL, options: ProgramOptions, base
   const program = absolutePathOf(file, base);
   const content = options.build === undefined ? program : overlayOf(options.build.prepare()).toContent(program);
   if (content !== program && withoutGuards(() => fs.existsSync(content))) return;
-  findFile('program file', file, base);
+  findProgramFile(file, base);
   withoutGuards(() => {
     const scenarioFile = toSimulatedPath(caller);
     if (!isInside(scenarioFile, toSimulatedPath(base))) return;

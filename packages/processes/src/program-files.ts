@@ -24,12 +24,22 @@ export function absolutePathOf(file: string | URL, base: string): string {
 }
 
 /** Returns the absolute path. Throws ContractError if the file does not exist. */
-export function findFile(what: string, file: string | URL, base: string): string {
+export function findFile(
+  what: string,
+  file: string | URL,
+  base: string,
+  advice = 'Check the path, or build it first',
+): string {
   const absolute = absolutePathOf(file, base);
   if (withoutGuards(() => fs.existsSync(absolute))) return absolute;
-  throw new ContractError(
-    `unknown ${what} ${String(file)}: ${absolute} doesn't exist. Check the path, or build it first`,
-  );
+  throw new ContractError(`unknown ${what} ${String(file)}: ${absolute} doesn't exist. ${advice}`);
+}
+
+/** Like `findFile`, for a program's entry file. */
+export function findProgramFile(file: string | URL, base: string): string {
+  const isCommand = /^[\w-]+ /.test(String(file));
+  const advice = 'Pass the path to the entry file, such as ./server.js, not a command. Arguments go in `args`';
+  return findFile('program file', file, base, isCommand ? advice : undefined);
 }
 
 /** Resolves a package, or a file inside one, from the file `importer`. */

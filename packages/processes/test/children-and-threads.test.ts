@@ -58,3 +58,8 @@ it('code evaluated by a worker or --eval can use `require`, even in an ESM packa
   const { output } = await runPrograms({ main }, { files: { 'package.json': '{ "type": "module" }' } });
   expect(output['main']).toEqual(['function', 'function']);
 });
+
+it('the error for a missing entry file names no importer', async () => {
+  const output = await outputOf(`import { fork } from 'node:child_process'; fork('./absent.js');`);
+  expect(output.join('\n')).toMatch(/Cannot find module '\/app\/absent\.js'$/m);
+});

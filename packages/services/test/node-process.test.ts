@@ -32,6 +32,10 @@ it("resolves program files from the scenario's package, regardless of the workin
   );
 });
 
+it.each(['npm start', 'node src/server.js'])('asks for the entry file instead of the command %j', (command) => {
+  expect(() => scenario(nodeProcess, command)).toThrow('Pass the path to the entry file');
+});
+
 it("runs an installed package's command in the project, as npx does", async () => {
   write('word.txt', 'from the project');
   write('node_modules/tool/package.json', '{}');

@@ -175,6 +175,8 @@ export function createClient<Request extends ClientRequest, Message extends Type
     if (typeof answer !== 'object' || answer === null)
       refuseResult(`answers.${type}`, "didn't return an object: expected { id, result }");
     const { id, result = null, outcome = 'ok' } = answer;
+    if (id === undefined)
+      refuseResult(`answers.${type}`, "returned no `id`: include the request's `id` in the reply, and return it");
     if (state.current?.id !== id) return;
     node.cancelTimer(state.retryTimer);
     if (outcome !== 'retry' && state.reading !== null) delete state.unread![state.reading];

@@ -44,6 +44,13 @@ export async function readFailure(catalog: Catalog, file: string, terminal?: Ter
 
 /** Like `readFailure`, but doesn't run the scenario to check that the server replies in the file are still usable. */
 export async function readFailureToReplay(catalog: Catalog, file: string): Promise<FailureWithScenario> {
+  if (/^[\w-]+$/.test(file) && !fs.existsSync(file))
+    throw new UsageError(
+      `cannot read ${file}: no such file; expected a failure file. ` +
+        'To run a seed, use `barksim run SCENARIO --seed SEED`',
+    );
+  if (file.endsWith('.html'))
+    throw new UsageError(`${file} is an HTML page: open it in your browser, or pass the .json failure file`);
   const failure = readFailureFile(file);
   let found: FoundScenario;
   try {

@@ -24,7 +24,8 @@ export const SCENARIO_ARGUMENT = {
     array: true,
     demandOption: true,
     describe:
-      'A name from `barksim list`, a file such as sim/store.sim.ts, or program files such as n1,n2=server.ts client.ts',
+      'A name from `barksim list`, a file such as sim/store.sim.ts, or program files such as n1,n2=server.ts ' +
+      'client.ts. A single program needs a host name, as in api=server.ts',
   },
 } as const;
 

@@ -103,6 +103,7 @@ export const viewCommand = defineCommand({
       writeAtomically(out, text);
     });
     if (args.json === true) printJson(terminal, { file: out, format });
+    else if (terminal.hasScreen && args.open !== true) print(terminal, `Wrote ${out}. To open it, add --open.`);
     else print(terminal, out);
     if (args.open === true) openInBrowser(out);
     return EXIT.pass;

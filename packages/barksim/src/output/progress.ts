@@ -115,11 +115,11 @@ interface PageProgress {
 
 export function createPageProgress(terminal: Terminal, steps: number): ProgressDisplay<PageProgress> {
   let begun = 0;
-  return display(terminal, { done: 'writing the page' }, ({ run, step }) => {
+  return display(terminal, { done: 'building the HTML page' }, ({ run, step }) => {
     begun += 1;
     return {
       fraction: (begun - 1) / steps,
-      done: `writing the page: ${run.toLowerCase()}`,
+      done: `building the HTML page (${run.toLowerCase()})`,
       found: step,
     };
   });

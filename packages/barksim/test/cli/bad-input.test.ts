@@ -118,6 +118,8 @@ describe('a usage error prints one line', () => {
     [['debug', 'raft/swam'], /^unknown scenario "raft\/swam"; did you mean raft\/swarm\?$/],
     [['debug', 'absent.json'], /absent\.json/],
     [['replay', 'absent.json'], /absent\.json/],
+    [['replay', '0'], /To run a seed, use `barksim run SCENARIO --seed SEED`$/],
+    [['shrink', 'no-faults'], /To run a seed, use /],
     [['replay', '.'], /directory/],
   ];
   it.each(cases)('barksim %j', async (args, expected) => {

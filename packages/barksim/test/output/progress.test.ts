@@ -68,7 +68,7 @@ it.each<[string, (terminal: Terminal) => ProgressDisplay<never>, object]>([
   ],
   ['50%  10 states  event 3', (terminal) => createSearchProgress(terminal, 100), { states: 10, searched: 5, depth: 3 }],
   [
-    ' 0%  writing the page: seed 1  loading  4s',
+    ' 0%  building the HTML page (seed 1)  loading  4s',
     (terminal) => createPageProgress(terminal, 4),
     { run: 'Seed 1', step: 'loading' },
   ],

@@ -83,7 +83,7 @@ const edit = (name: string, change: (text: string) => string): void =>
 
 /** An environment with no server, compiler or cache. */
 const NOTHING = { PATH: '', BARKSIM_POSTGRES: '/none', CC: '/none', BARKSIM_CACHE: '/dev/null/none' };
-const ONLY_PROGRESS = expect.stringMatching(/^(?:writing the page: .*\n)*$/);
+const ONLY_PROGRESS = expect.stringMatching(/^(?:building the HTML page \(.*\n)*$/);
 
 beforeEach((context) => {
   needPostgres(context);

@@ -62,7 +62,7 @@ Violated: dice/fair
   look at   event 1 on player, in its handler for the roll timer
   nodes     player
   run       dice, seed 0, bug loaded planted, fingerprint F
-  size      1 event, 0 faults; just as many events before shrinking, which stopped at its event limit
+  size      1 event, 0 faults; not shortened by shrinking, which stopped at its event limit
 
 What happened
 > #1  0.001000s  player handles its roll timer: rolls 0 → 1

@@ -2,6 +2,7 @@
 import fs from 'node:fs';
 import { formatMicros, type SourcePlace } from '@barksim/sim-core';
 import { maskText, type CallContent } from '@barksim/wire';
+import { describeTarget } from '../model/call-sentences.ts';
 import type { CallStep } from '../model/find-calls.ts';
 import type { RunActivity, RunCall } from '../model/run-activity.ts';
 import { printable } from '../rendering/printable.ts';
@@ -41,9 +42,10 @@ function describeOutcome({ end }: RunCall, palette: Palette, width = Infinity): 
   return end?.isFailed === false ? text : palette.bad(text);
 }
 
-function describeRoute({ node, target, file, isPushed }: RunCall, palette: Palette): string {
+function describeRoute(call: RunCall, palette: Palette): string {
+  const { node, file, isPushed } = call;
   if (file !== undefined) return palette.node(node);
-  return `${palette.node(node)} ${isPushed === true ? '<-' : '->'} ${palette.node(printable(target))}`;
+  return `${palette.node(node)} ${isPushed === true ? '<-' : '->'} ${palette.node(printable(describeTarget(call)))}`;
 }
 
 /** Returns a header row and one row per call. `!` marks a call that was hit by a fault. */
@@ -68,14 +70,14 @@ export function tabulateCalls(calls: readonly RunCall[], { palette, width }: Cal
 
 /** Describes one phase of a call, such as `c7  shop calls db: begin (src/shop.ts:9)`. */
 export function describeStep({ call, phase }: CallStep, { palette, width }: CallStyle): string {
-  const { id, node, target, file, place, isPushed } = call;
+  const { id, node, file, place, isPushed } = call;
   const title = shortened(printable(call.title), Math.max(MIN_TITLE_WIDTH, width / 2));
   const caller = `${id}  ${palette.node(node)}`;
   const outcome = describeOutcome(call, palette, width / 2);
-  if (phase === 'arrival') return `${id}  ${palette.node(target)} receives ${title}`;
+  if (phase === 'arrival') return `${id}  ${palette.node(describeTarget(call))} receives ${title}`;
   if (phase === 'end') return `${caller}: ${title} -> ${outcome}`;
   if (isPushed === true) return `${caller} ${title}`;
-  const start = file ? caller : `${caller} calls ${palette.node(printable(target))}`;
+  const start = file ? caller : `${caller} calls ${palette.node(printable(describeTarget(call)))}`;
   const where = place === undefined ? '' : palette.faint(` (${describePlace(place)})`);
   return `${start}: ${title}${phase === 'whole' ? ` -> ${outcome}` : ''}${where}`;
 }

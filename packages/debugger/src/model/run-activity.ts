@@ -29,6 +29,8 @@ export interface RunCall extends CallStart, CallPlaces {
   readonly start: EventMoment;
   /** When the target received the request. Missing if it never did. */
   readonly arrival?: EventMoment;
+  /** The id of the `node:cluster` worker that received the request, if the target has workers. */
+  readonly worker?: number;
   /** When and how the call ended. Missing if it was still pending when the run ended or the caller exited. */
   readonly end?: EventMoment & Omit<CallEnd, 'id'>;
   /** The part of an unfinished reply, such as an event stream, that has arrived so far. */

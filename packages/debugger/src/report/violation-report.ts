@@ -98,8 +98,8 @@ function describeSize(
   found: NonNullable<Failure['foundIn']>,
 ): string {
   const faults = countFaults(plan);
-  const before = found.events === events ? 'just as many events' : counted(found.events, 'event');
-  const size = `${counted(events, 'event')}, ${counted(faults, 'fault')}; ${before} before shrinking`;
+  const change = found.events === events ? 'not shortened by' : `${counted(found.events, 'event')} before`;
+  const size = `${counted(events, 'event')}, ${counted(faults, 'fault')}; ${change} shrinking`;
   if (found.isInterrupted === true) return `${size}, which was interrupted`;
   if (found.isTimedOut === true) return `${size}, which stopped at its time limit`;
   return found.maxEvents === undefined ? size : `${size}, which stopped at its event limit`;

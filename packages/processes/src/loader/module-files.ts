@@ -89,7 +89,9 @@ export class ModuleFiles {
     if (file !== undefined) return file;
     const isOutside = path.isAbsolute(request) && !this.#guest.project.covers(path.dirname(request));
     const reason = isOutside ? ': a simulated process cannot see real files outside its project' : '';
-    const error = new Error(`Cannot find module '${specifier}' imported from ${importer}${reason}`);
+    // An entry file has no importer, so it is resolved relative to itself.
+    const origin = specifier === importer ? '' : ` imported from ${importer}`;
+    const error = new Error(`Cannot find module '${specifier}'${origin}${reason}`);
     throw Object.assign(error, { code: by === 'import' ? 'ERR_MODULE_NOT_FOUND' : 'MODULE_NOT_FOUND' });
   }
 

@@ -73,6 +73,7 @@ function describeGuest(guest: Guest): object {
   const { file, args, env, hostNames, child } = guest.options;
   return {
     program: [child?.entry.path ?? path.relative(projectDirectory(), file), ...args].join(' '),
+    ...(child?.member !== undefined && { worker: child.member.id }),
     ...(child?.threadId !== undefined && { thread: child.threadId }),
     env: Object.fromEntries(Object.entries(env).map(([name, value]) => [name, maskVariable(name, value)])),
     listening: guest.tcp.listeningPorts,

@@ -83,8 +83,9 @@ export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
         const socket = new WatchedSocket(watched, connection, site);
         if (activity !== undefined && side === 'server') {
           activity.connections.push(connection.endpoints);
+          const worker = guest.options.child?.member?.id;
           socket.tracer = {
-            onData: (length) => activity.deliveries.get(id)?.noteArrival(length, connection.writtenBytes),
+            onData: (length) => activity.deliveries.get(id)?.noteArrival(length, connection.writtenBytes, worker),
           };
         }
         socket.onOpen();

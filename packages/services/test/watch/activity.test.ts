@@ -371,6 +371,26 @@ it('a diagram shows requests but not handshakes', SLOW, async () => {
   expect(new Set(text.match(/(?<=->>\w+: ).*/g))).toEqual(new Set(['POST /orders', '201 Created']));
 });
 
+it('the story and the debugger distinguish cluster workers that send the same reply', SLOW, async () => {
+  const api = `
+    import cluster from 'node:cluster';
+    import { createServer } from 'node:http';
+    let count = 0;
+    if (cluster.isPrimary) for (const _ of [1, 2]) cluster.fork();
+    else createServer((_request, response) => response.end('id' + ++count)).listen(80);`;
+  const client = `
+    await new Promise((resolve) => setTimeout(resolve, 1_000));
+    const next = async () => (await fetch('http://api/next', { method: 'POST' })).text();
+    const [first, second] = await Promise.all([next(), next()]);
+    if (first === second) throw new Error('duplicate ' + first);`;
+  const scenario = scenarioOf({ api, client });
+  const story = storyIn(await failureIn(scenario)).join('\n');
+  for (const id of [1, 2]) expect(story).toContain(`client calls api (worker ${id}): POST /next`);
+  const target = { scenario, seed: '1' };
+  expect(await answerTo(target, 'calls')).toContain('client -> api (worker 2)');
+  expect(await answerTo(target, 'goto end', 'state api others')).toMatch(/worker\W+2/);
+});
+
 describe('the debugger', () => {
   const target = { scenario: scenarioOf(PROGRAMS), seed: '1' };
 

@@ -135,7 +135,7 @@ it("reports each slow step on standard error, and recomputes the file's story", 
   vi.spyOn(performance, 'now').mockImplementation(() => (millis += 60_000));
   const page = path.join(workingDirectory(), 'page.html');
   const { stderr } = await barksim(['view', file, '--out', page, '--programs', 'app=app.mjs']);
-  const steps = new Set(stderr.match(/(?<=^writing the page: run as found, )[^,]+/gm));
+  const steps = new Set(stderr.match(/(?<=^building the HTML page \(run as found\), )[^,]+/gm));
   expect([...steps]).toEqual(['loading', 'running', 'listing events', 'finding the cause', 'reading variables']);
   expect(JSON.parse(readContent(page)).runs[0].saved.story).toEqual(failure.story);
 });

@@ -1,5 +1,6 @@
 /** Tests the files that `view` writes. `view.long.test.ts` opens the pages in a browser. */
 import path from 'node:path';
+import { PassThrough } from 'node:stream';
 import { gunzipSync } from 'node:zlib';
 import { beforeEach, expect, it } from 'vitest';
 import { filesIn, writeProject } from '../../../../../testing/test-kit.ts';
@@ -58,4 +59,19 @@ it('a campaign writes pages only with --out', async () => {
   await barksim([...campaign, '--out', 'out']);
   expect(filesIn('barksim-failures')).toEqual(['ticks.seed-0.bug-skips.json']);
   expect(filesIn('out')).toEqual(['ticks.seed-0.bug-skips.html', 'ticks.seed-0.bug-skips.json']);
+});
+
+it.each(['view', 'replay'])('%s says to open an existing page in the browser', async (command) => {
+  writeProject({ 'page.html': '<!doctype html>' });
+  expect(await barksim([command, 'page.html'])).toMatchObject({
+    status: 2,
+    stderr: expect.stringContaining('page.html is an HTML page: open it in your browser'),
+  });
+});
+
+it('in a terminal, view says what to do with the file', async () => {
+  const createStream = () => Object.assign(new PassThrough(), { isTTY: true });
+  const streams = { stdin: createStream(), stdout: createStream() };
+  await barksim(['view', ...FAILING, '--out', 'page.html'], { streams, env: { TERM: 'xterm' } });
+  expect(String(streams.stdout.read())).toBe('Wrote page.html. To open it, add --open.\n');
 });

@@ -20,8 +20,16 @@ export function groupRepeats(facts: readonly Fact[]): Map<Fact, readonly Fact[]>
 function contentOf(fact: Fact): unknown {
   switch (fact.kind) {
     case 'call': {
-      const { node, target, title, request, end } = fact.call;
-      return [node, target, title, request.body, fact.end && end!.outcome, (fact.end && end!.reply?.body) ?? ''];
+      const { node, target, worker, title, request, end } = fact.call;
+      return [
+        node,
+        target,
+        worker,
+        title,
+        request.body,
+        fact.end && end!.outcome,
+        (fact.end && end!.reply?.body) ?? '',
+      ];
     }
     case 'fault':
       return [fact.node, fact.fault.type === 'planned' ? [fact.targets, withoutAmounts(fact.fault.plan)] : fact.fault];

@@ -1,5 +1,6 @@
 /** Describes a call on one line, or on two or three if other story events happen while it is in progress. */
 import { formatMicros, type Micros, type SourcePlace } from '@barksim/sim-core';
+import { describeTarget } from '../../model/call-sentences.ts';
 import type { RunCall } from '../../model/run-activity.ts';
 import type { EventSentence } from '../../model/run-event.ts';
 import { excerpt, excerptScriptCall } from '../facts/excerpts.ts';
@@ -47,7 +48,7 @@ export function callLines(fact: CallFact, context: CallContext): OrderedLine[] {
   if (arrival !== undefined && arrival.order !== at.order) {
     const late = `${describeDuration(arrival.atMicros - at.atMicros)} after it was sent`;
     if (isInterrupted(at, arrival) || (end !== undefined && end.order < arrival.order))
-      lines.push(lineOf(arrival, `${target} receives ${name} from ${node}, ${late}`));
+      lines.push(lineOf(arrival, `${describeTarget(call)} receives ${name} from ${node}, ${late}`));
     else if (arrival.atMicros - at.atMicros >= SLOW_MICROS) ofRequest.push(`arrives ${late}`);
   }
   const tookMicros = (end?.atMicros ?? endMicros) - fact.at.atMicros;
@@ -72,7 +73,7 @@ export function callLines(fact: CallFact, context: CallContext): OrderedLine[] {
 export function describeRequest(call: RunCall, wanted: readonly string[]): string {
   const { node, target, file, replies, title, request } = call;
   if (call.isPushed === true) return `${node} ${describeTitle(call, wanted)} from ${target}`;
-  const caller = file ? node : `${node} ${replies === 'unknown' ? 'to' : 'calls'} ${target}`;
+  const caller = file ? node : `${node} ${replies === 'unknown' ? 'to' : 'calls'} ${describeTarget(call)}`;
   const isInTitle = call.isCommand === true || wordsOf(title).includes(wordsOf(request.body));
   const body = isInTitle ? '' : ` ${excerpt(request.body, BODY_WIDTH, wanted)}`;
   return `${caller}: ${describeTitle(call, wanted)}${body}`;

@@ -107,10 +107,10 @@ export class ConnectionTracer {
   }
 
   /** Records that the server received `length` more bytes. `writtenBytes` is the total that it has written. */
-  noteArrival(length: number, writtenBytes: number): void {
+  noteArrival(length: number, writtenBytes: number, worker: number | undefined): void {
     this.#arrivedBytes += length;
     while (this.#inFlight.length > 0 && this.#inFlight[0]!.offset < this.#arrivedBytes) {
-      this.#inFlight.shift()!.call.arrive();
+      this.#inFlight.shift()!.call.arrive(worker);
       this.#replyOffset = writtenBytes;
     }
   }

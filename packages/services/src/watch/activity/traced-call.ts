@@ -89,8 +89,12 @@ export class TracedCall {
     });
   }
 
-  arrive(): void {
-    this.#activity.trace.addCall(this.#activity.node, 'arrival', { id: this.id });
+  /** Records that the request reached its target. `worker` is the id of the cluster worker that received it. */
+  arrive(worker?: number): void {
+    this.#activity.trace.addCall(this.#activity.node, 'arrival', {
+      id: this.id,
+      ...(worker !== undefined && { worker }),
+    });
   }
 
   end(outcome: string, isFailed: boolean, reply?: CallContent): void {
