@@ -1,6 +1,6 @@
 /**
- * `node:cluster`. The primary is a copy of Node's own. Workers are emulated, because they listen on shared ports instead
- * of asking the primary for connections. Assumes that the primary understands the messages that `notify` sends.
+ * `node:cluster`. The primary is a copy of Node's own. Workers are emulated, because they listen on shared ports
+ * instead of asking the primary for connections. Assumes that the primary understands what `notify` sends.
  */
 import { EventEmitter } from 'node:events';
 import { copyInternalModule } from '../bindings/internal-modules.ts';

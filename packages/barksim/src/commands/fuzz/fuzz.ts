@@ -116,7 +116,11 @@ export const fuzzCommand = defineCommand({
     const wanted = readPlan(await openScenario(context, args.scenario, args), args, context);
     return untilInterrupted(async (signal, leaveSummary) => {
       const plan: FuzzPlan = { ...wanted, signal, leaveSummary };
-      return fuzz(context, plan).finally(() => plan.pool?.close());
+      try {
+        return await fuzz(context, plan);
+      } finally {
+        await plan.pool?.close();
+      }
     });
   },
 });
