@@ -37,9 +37,8 @@ export function findFile(
 
 /** Like `findFile`, for a program's entry file. */
 export function findProgramFile(file: string | URL, base: string): string {
-  const isCommand = /^[\w-]+ /.test(String(file));
-  const advice = 'Pass the path to the entry file, such as ./server.js, not a command. Arguments go in `args`';
-  return findFile('program file', file, base, isCommand ? advice : undefined);
+  const advice = 'Pass the path to the entry file, such as ./server.js, and build it first if necessary';
+  return findFile('program file', file, base, advice);
 }
 
 /** Resolves a package, or a file inside one, from the file `importer`. */

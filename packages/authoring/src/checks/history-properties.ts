@@ -213,7 +213,7 @@ export function progress(options: { readonly within?: Duration } = {}): Check {
   return checkOf({
     name: 'clients make progress',
     isReadyMade: true,
-    expected: `each client completes an operation within ${formatMicros(withinMicros)} when there are no faults`,
+    expected: `each client completes an operation within ${formatMicros(withinMicros)} after the last fault`,
     isChecked: ({ faultsEndMicros }) => faultsEndMicros + withinMicros,
     applies: ({ history }) => history.operations.length > 0,
     check(_nodes, { history, view }, { faultsEndMicros }) {
