@@ -68,9 +68,7 @@ export function describeUnknownSteps({ style, width }: Output, { steps = {} }: T
     ...errors.slice(0, MAX_ERRORS).map(describeError),
     ...(more > 0 ? [`${counted(more, 'other error')}; use --json to see them`] : []),
   ].map((line) => wrapped(printable(line), width, '  ', '    '));
-  return lines.length === 0
-    ? []
-    : [[style.strong('Errors in steps that may or may not have taken effect'), ...lines].join('\n')];
+  return lines.length === 0 ? [] : [[style.strong("Step errors that don't count as violations"), ...lines].join('\n')];
 }
 
 function totalErrors(steps: NonNullable<Tested['steps']>): ErrorTotal[] {

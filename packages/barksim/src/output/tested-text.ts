@@ -104,13 +104,16 @@ export function describeSerialRuns(
   const fields = summarizeFields(Object.keys(generated).sort());
   const comparedPairs = `${compared['pairs'] ?? 0} of ${counted(pairs, 'pair')} of requests`;
   const lines = [
-    `${comparedPairs}, ${compared['faults'] ?? 0} of ${counted(faults, 'fault')}`,
+    faults === 0 ? comparedPairs : `${comparedPairs}, ${compared['faults'] ?? 0} of ${counted(faults, 'fault')}`,
     ...(deferredSeeds === 0 ? [] : ['to try all faults, add a time budget: --time 30m, or BARKSIM_TIME=30m in a test']),
     ...(dependent === 0
       ? []
       : [`${counted(dependent, 'pair')} cannot overlap, because one request needs the reply to the other`]),
     ...(faults === 0
-      ? ['to test faults, put `call-fault` in `faults` and add a request that writes to another node or a file']
+      ? [
+          'to also compare interrupted requests, put `call-fault` in `faults` ' +
+            'and add a request that writes to another node or a file',
+        ]
       : []),
     ...(fields.length === 0
       ? []
@@ -205,13 +208,13 @@ export function describeGaps({ style, width }: Pick<Terminal, 'style' | 'width'>
   const paragraphs = gaps.map(({ rule, subject, text, pending, output = {} }) => {
     const name = subject === undefined ? rule : `${rule}:${subject}`;
     return [
-      `${style.bad(pending === undefined ? 'Not tested' : 'Not tested yet')} ${rule}`,
+      `${style.bad(pending === undefined ? 'Not tested:' : 'Not tested yet:')} ${rule}`,
       wrapped(printable(text), width, '  ', '  '),
       ...Object.entries(output).flatMap(([node, lines]) => [
         `  Last output from ${node}:`,
         ...lines.map((line) => wrapped(printable(line), width, '    ', '      ')),
       ]),
-      style.faint(`  If this is intended, disable the rule ${printable(JSON.stringify(name))}.`),
+      style.faint(`  If this is intended, add rules: { disable: [${printable(JSON.stringify(name))}] }`),
     ].join('\n');
   });
   return paragraphs.join('\n\n');

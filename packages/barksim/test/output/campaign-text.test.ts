@@ -3,7 +3,15 @@ import { keyOfFailure } from '@barksim/fuzzer';
 import { CampaignReports } from '../../src/cli/campaign-reports/campaign-reports.ts';
 import { EarlyReport } from '../../src/commands/fuzz/early-report.ts';
 import { failuresByTitle } from '../../src/output/campaign-report.ts';
-import { failedSeed, failureWith, gapOf, resultWith, take, terminalWith } from '../support/made-up-results.ts';
+import {
+  failedSeed,
+  failureWith,
+  gapOf,
+  resultWith,
+  take,
+  terminalWith,
+  testedWith,
+} from '../support/made-up-results.ts';
 
 const SCENARIO = { name: 'shop', bugs: [], expectedCoverage: ['crash', 'refund'] };
 const FOUND = failedSeed('7', { failure: failureWith() });
@@ -137,9 +145,9 @@ it('says how to reproduce whatever kept the campaign from passing', () => {
       | its output
       Reproduce: barksim run shop --seed 3
 
-    Not tested runs
+    Not tested: runs
       It never happens.
-      If this is intended, disable the rule "runs".
+      If this is intended, add rules: { disable: ["runs"] }
 
     Reproduce: barksim run shop --seed no-faults
 
@@ -153,6 +161,17 @@ it('says how to reproduce whatever kept the campaign from passing', () => {
     Inconclusive: 1 seed
       seed 3: no budget"
   `);
+});
+
+it.each([
+  ['first-run', false, 0],
+  ['first-run', true, 2],
+  ['seeds', false, 2],
+])('after a gap, a campaign ended by %s with details %s repeats the error %i times', (endedBy, details, count) => {
+  const tested = testedWith({ steps: { pay: { errors: { ECONNREFUSED: 8 } } } });
+  const undecided = [{ seed: 'no-faults', reasons: ['ECONNREFUSED'] }];
+  const { status, text } = report({ endedBy, gaps: [gapOf('runs')], tested, undecided }, {}, { details });
+  expect([status, text.split('ECONNREFUSED').length - 1]).toEqual([4, count]);
 });
 
 it('lists harm first, then checks, then built-in rules by severity', () => {

@@ -24,9 +24,9 @@ describe('a run without a violation', () => {
         5,000 events in 60.000000s of virtual time, 30ms of wall-clock time
         fingerprint cafe (strict)
 
-      Not tested checks/run
+      Not tested: checks/run
         It never happens.
-        If this is intended, disable the rule "checks/run".
+        If this is intended, add rules: { disable: ["checks/run"] }
 
       Tested (use --details for more)
         0 nodes, 0 checks, 0 faults"

@@ -123,10 +123,10 @@ it('serial runs report what they compared and what they cannot detect', () => {
   expect(describe({ planned: { ...planned, faults: { 0: 1 } }, dependent: 2, generated, unusedIgnores: { at: 1 } }))
     .toMatchInlineSnapshot(`
       "Compared with serial runs
-        0 of 6 pairs of requests, 0 of 0 faults
+        0 of 6 pairs of requests
         2 pairs cannot overlap, because one request needs the reply to the other
-        to test faults, put \`call-fault\` in \`faults\` and add a request that writes to another node or a
-          file
+        to also compare interrupted requests, put \`call-fault\` in \`faults\` and add a request that writes
+          to another node or a file
         generated fields (vary by run, so lost updates can be missed): a.hash, b.hash, id in 3 places
         \`ignore\` entries that match nothing in fault-free runs: at"
     `);
@@ -135,15 +135,15 @@ it('serial runs report what they compared and what they cannot detect', () => {
 it("a gap shows its nodes' output and the rule to disable", () => {
   const silent = gapOf('process/takes-part', { subject: 'shop', output: { shop: ['no port'] } });
   expect(describeGaps(terminal, [CRASH, silent])).toMatchInlineSnapshot(`
-    "Not tested yet faults/fire
+    "Not tested yet: faults/fire
       It never happens.
-      If this is intended, disable the rule "faults/fire".
+      If this is intended, add rules: { disable: ["faults/fire"] }
 
-    Not tested process/takes-part
+    Not tested: process/takes-part
       It never happens.
       Last output from shop:
         no port
-      If this is intended, disable the rule "process/takes-part:shop"."
+      If this is intended, add rules: { disable: ["process/takes-part:shop"] }"
   `);
 });
 

@@ -36,8 +36,8 @@ function messageOf(options: object, seeds = 1): Promise<string> {
 it("shows a gap with its node's last output and the rule to disable", async () => {
   const server = serve(`console.error('no table'); response.writeHead(500).end();`);
   const message = await messageOf({ nodes: { server, client } });
-  expect(message).toMatch(/Not tested requests\/succeed No request .* Last output from server: no table/);
-  expect(message).toMatch(/Last output from server: no table.* "requests\/succeed:client to server"/);
+  expect(message).toMatch(/Not tested: requests\/succeed No request .* Last output from server: no table/);
+  expect(message).toMatch(/Last output from server: no table.* \["requests\/succeed:client to server"/);
 });
 
 it('says when a violation occurs even without faults', async () => {

@@ -225,19 +225,29 @@ export function findFailedRequests(report: RunReport): Obligation[] {
       const hint = explainFailedRequests(report, group, target);
       const nodes = [...namesIn(report, target).slice(0, 1), ...namesIn(report, group).slice(0, 1)];
       return [...splitByAddress(target, outcomes)].map(([address, counts]) => {
-        const missing = `No request from ${group} to ${target} succeeds (${describeOutcomes(counts)}). ${hint}`;
-        return { rule: 'requests/succeed', subject: `${group} to ${address}`, missing, nodes };
+        const port = refusedPortOf(Object.keys(counts)[0]!);
+        const place = callsItself(report, group, target) ? `its own port ${port}` : `port ${port} on ${target}`;
+        const missing =
+          port === undefined
+            ? `No request from ${group} to ${target} succeeds (${describeOutcomes(counts)}). ${hint}`
+            : `Connections from ${group} to ${place} are refused. ${hint}`;
+        // The test's output would only repeat the refusal for each step.
+        const shown = nodes.filter((node) => port === undefined || node !== TEST_NODE);
+        return { rule: 'requests/succeed', subject: `${group} to ${address}`, missing, nodes: shown };
       });
     }),
   );
+}
+
+function callsItself(report: RunReport, group: string, target: string): boolean {
+  return group === target && (group === TEST_NODE || namesIn(report, group).length === 1);
 }
 
 /** Returns a hint about why no request from `group` to `target` succeeds. */
 function explainFailedRequests(report: RunReport, group: string, target: string): string {
   const names = nodesOf(report).map(({ name }) => name);
   const hosts = `The hosts are ${names.join(', ')}.`;
-  const callsItself = group === target && (group === TEST_NODE || namesIn(report, group).length === 1);
-  if (callsItself) return describeSelf(report, group, hosts);
+  if (callsItself(report, group, target)) return describeSelf(report, group, hosts);
   const [server] = namesIn(report, target);
   if (server === undefined) return hosts;
   const statuses = group === TEST_NODE ? describeStatuses(report, target) : undefined;

@@ -16,8 +16,8 @@ export function listSteps(report: RunReport, _runAgain: unknown, { disabledRules
       subject: step,
       missing: missing ?? describeStalled(step, activity),
       isIsolated: activity.failing !== undefined,
-      // The test's output shows step errors but not responses, so it can't explain a failing route.
-      nodes: activity.failing === undefined ? [TEST_NODE] : [],
+      // The test's output shows step errors but not responses, so it adds nothing to a failing route or quoted error.
+      nodes: (activity.failing ?? activity.unexplained) === undefined ? [TEST_NODE] : [],
     };
     return missing === undefined ? [...listFailingRoutes(step, activity), ofStep] : [ofStep];
   });
@@ -65,12 +65,12 @@ function recordedNamesIn({ plan }: RunReport): Set<string> {
 }
 
 function describeUntested(step: string, activity: StepActivity, { inconclusive }: RunReport): string | undefined {
-  const { outcomes = {}, errors = {}, effects, unreplayed } = activity;
+  const { outcomes = {}, errors = {}, unexplained = errors, effects, unreplayed } = activity;
   if (unreplayed !== undefined) return Object.keys(unreplayed).join(' ');
   // An inconclusive run means that the test process found no fault or crash to explain the error.
   if (outcomes['unknown'] !== undefined && inconclusive.length > 0)
     return (
-      `The step '${step}' fails without any fault (${describeOutcomes(errors)}). ` +
+      `The step '${step}' fails without any fault: ${Object.keys(unexplained)[0]}. ` +
       'Check its host and port. If the error is expected, catch it in the step.'
     );
   if (outcomes['ok'] === undefined) return `The step '${step}' never succeeds (${describeOutcomes(outcomes)}).`;

@@ -205,9 +205,10 @@ export class TrialSearch {
       noiseOf(this.#stage, run, this.variation),
     );
     if (leftOut.length > 0) throw new NoResult(describeLeftOut(leftOut), run.report);
+    // This reason names no routes, so that a route with several trials reports it only once.
     if (tables.length === 0)
       throw new NoResult(
-        `resending ${routes} has no visible effect: databases, stubs and responses to read requests stay the same`,
+        'resending has no visible effect on databases, stubs or responses to read requests',
         run.report,
       );
     return run;

@@ -264,6 +264,7 @@ export class TestRun {
         isWarning: true,
       });
     if (!probe.isUndisturbed()) return;
+    probe.count({ steps: { [name]: { unexplained: { [mask(this.#describe(error))]: 1 } } } });
     const advice = 'Check its host and port. If the error is expected, catch it in the step';
     probe.giveUp('steps/succeed', `the step '${name}' fails before any fault: ${this.#describe(error)}. ${advice}`);
   }

@@ -62,6 +62,8 @@ export interface StepActivity {
   readonly outcomes?: Counts;
   /** The errors behind the `unknown` outcomes, with ids removed. */
   readonly errors?: Counts;
+  /** The errors that happened before any fault, with their addresses and source lines. */
+  readonly unexplained?: Counts;
 
   // The remaining fields are only set in the `no-faults` run.
 

@@ -45,9 +45,15 @@ describe('processes', () => {
     [{ client: { shop: { 'one-way': 1 } }, shop: { client: { 'one-way': 1 } } }, undefined],
     [{ client: { shpo: { 'unknown host': 1 } } }, '). The hosts are shop, client, test.'],
     [{ shop: { shop: { 'refused:81': 1 } } }, 'shop listens on 80. `localhost` is shop itself'],
-    [{ test: { test: { 'refused:81': 1 } } }, '). `localhost` is the test itself'],
+    [{ test: { test: { 'refused:81': 1 } } }, 'its own port 81 are refused. `localhost` is the test itself'],
   ])('with the requests %j have the gap: %s', (requests, text) => {
     expect(gapsIn(rules.findFailedRequests(reportOf({ requests })))).toEqual(gapWith(text));
+  });
+
+  it("report a refused port without the test's output", () => {
+    expect(rules.findFailedRequests(reportOf({ requests: { test: { shop: { 'refused:81': 23 } } } }))).toMatchObject([
+      { missing: 'Connections from test to port 81 on shop are refused. shop listens on 80.', nodes: ['shop'] },
+    ]);
   });
 
   it('have a gap for each refused port', () => {

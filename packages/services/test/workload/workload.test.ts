@@ -92,7 +92,9 @@ describe('a workload', () => {
   it('does not pass if a step never succeeds without faults', SLOW, async () => {
     expect(await gapsOf(scenarios.unavailable)).toEqual(
       expect.arrayContaining([
-        expect.stringMatching(/^The step 'wrongPort' fails without any fault \(TypeError: fetch failed/),
+        expect.stringMatching(
+          /^The step 'wrongPort' fails without any fault: TypeError: fetch failed: .* 10\.0\.0\.1:81\b/,
+        ),
         expect.stringContaining("'wrongPath' requests POST store/unknown, which never succeeds (status 503)."),
         "The step 'nothing' never succeeds (skipped: 2).",
       ]),

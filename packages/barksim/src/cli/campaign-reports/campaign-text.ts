@@ -1,7 +1,7 @@
 /** Reports a campaign as text: the first failure, the totals, what was tested, and all failures grouped by title. */
 import { describeFailure, printable, wrapped } from '@barksim/debugger';
 import { countFailedSeeds, DEPENDENCE_IN_WORDS, keyOfFailure, verdictOf, type CampaignResult } from '@barksim/fuzzer';
-import { counted, grouped, IGNORED, titleOf } from '@barksim/sim-core';
+import { counted, grouped, IGNORED, NO_FAULTS, titleOf } from '@barksim/sim-core';
 import {
   failuresByTitle,
   gapsLine,
@@ -63,16 +63,22 @@ export const textReporter: CampaignReporter = {
   },
 };
 
+/** Whether to omit the fault-free run's errors, because the gap that stopped the campaign has to be fixed first. */
+function showsOnlyGaps({ result, showsDetails }: CampaignReport): boolean {
+  return result.endedBy === 'first-run' && result.gaps.length > 0 && !showsDetails;
+}
+
 function whatWasTested(terminal: Terminal, report: CampaignReport): string[] {
   const { result, uncovered, showsDetails } = report;
   if (result.seedsRun === 0) return [describeSerialRuns(terminal, result.tested)];
   // Failures end runs early, so missing coverage isn't worth reporting after one.
   const hasFailed = result.failures.length > 0 || result.nondeterministic.length > 0;
   const isMissing = uncovered.length > 0 && !hasFailed && result.endedBy !== 'first-run';
+  const tested = showsOnlyGaps(report) ? { ...result.tested, steps: {} } : result.tested;
   return [
     hasFailed && !showsDetails
       ? describeRefusals(result.coverage).join()
-      : describeTested(terminal, { ...result, waivers: report.waivers }, showsDetails),
+      : describeTested(terminal, { ...result, tested, waivers: report.waivers }, showsDetails),
     describeSerialRuns(terminal, result.tested),
     ...(showsDetails ? details(terminal, result) : []),
     isMissing ? wrapped(`Not covered: ${uncovered.join(', ')}`, terminal.width, '', '  ') : '',
@@ -213,8 +219,8 @@ function describeGroup(
   ].join('\n');
 }
 
-function inconclusiveSeeds({ width, style }: Terminal, { result }: CampaignReport): string {
-  const { undecided: seeds } = result;
+function inconclusiveSeeds({ width, style }: Terminal, report: CampaignReport): string {
+  const seeds = report.result.undecided.filter(({ seed }) => seed !== NO_FAULTS || !showsOnlyGaps(report));
   if (seeds.length === 0) return '';
   const shown = seeds
     .slice(0, SHOWN_PER_TITLE)
