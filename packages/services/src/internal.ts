@@ -1,7 +1,6 @@
 /** The public API, plus internals that other barksim packages need. The internals can change in any version. */
 export * from './index.ts';
 export { hasWritten } from './obligations/steps.ts';
-export { listTrials } from './obligations/trials.ts';
 export { listPlaces, type DeviceHost, type ServerPlace } from './process/device-host.ts';
 export { deviceProcess, guestOptionsOf } from './node-process.ts';
 export { allowingMissingRows, isAwaitedRowsFile } from './recorded-requests/recorded-requests.ts';

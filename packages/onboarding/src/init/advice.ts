@@ -86,9 +86,7 @@ export function adviseOnGaps(dryRun: DryRun): string[] {
     return [failing[0]!.text + others];
   }
   const limited = listRateLimited(dryRun);
-  const others = [...dryRun.gaps, ...(dryRun.uncompared ?? [])]
-    .filter((gap) => !limited.includes(gap))
-    .map(describeGap);
+  const others = dryRun.gaps.filter((gap) => !limited.includes(gap)).map(describeGap);
   if (limited.length === 0) return others;
   const remedy = 'Raise the rate limit in `env`, or replace the limiter with `substitutes`.';
   return [`${limited.map(({ subject }) => subject).join(', ')} got status 429. ${remedy}`, ...others];
@@ -98,9 +96,8 @@ function describeGap({ rule, subject, text }: Gap): string {
   return subject === undefined ? text : `${text} To waive this, add '${rule}:${subject}' to \`rules.disable\`.`;
 }
 
-export function describeWaiver({ rule, text }: Gap): string {
-  const effect = rule === 'data/compared' ? 'it needs a check of your own' : 'it is not tested';
-  return `${text} The scenario waives it in \`rules.disable\`, so ${effect}.`;
+export function describeWaiver({ text }: Gap): string {
+  return `${text} The scenario waives it in \`rules.disable\`, so it is not tested.`;
 }
 
 export function listWarnings({ report }: DryRun): string[] {

@@ -1,20 +1,17 @@
 /** Runs a scenario file once without faults and reports what the service did. */
-import { describeError, findRunGaps, findUnmet, gapOf, runPrepared, runSeedWithin } from '@barksim/fuzzer';
+import { describeError, findRunGaps, runPrepared } from '@barksim/fuzzer';
 import { isUsageError, loadScenarioFile } from '@barksim/project';
 import {
-  addCounts,
   callFromEventLoop,
   NO_FAULTS,
-  NOTHING_TESTED,
   runSeed,
   ScenarioError,
   type Gap,
-  type RunPlan,
   type RunReport,
   type Scenario,
   type TraceLine,
 } from '@barksim/sim-core';
-import { hasWritten, listTrials } from '@barksim/services/internal';
+import { hasWritten } from '@barksim/services/internal';
 import type { Address } from './find-servers.ts';
 
 export interface Connection extends Address {
@@ -62,14 +59,10 @@ export interface DryRun extends Observations {
   readonly gaps: readonly Gap[];
   /** Whether no write succeeded even though the `writes/succeed` rule is enabled. */
   readonly lacksWrites: boolean;
-  /** What `serialRuns` cannot compare. Only checked once the workload has no other problem. */
-  readonly uncompared?: readonly Gap[];
 }
 
 const OBSERVED = 'observed ';
 const RUN_LIMIT_MILLIS = 300_000;
-/** A large service has hundreds of trials, which would keep the user waiting. */
-const MAX_TRIALS = 20;
 
 export async function tryFile(base: string, file: string): Promise<DryRun> {
   const output: string[] = [];
@@ -89,10 +82,7 @@ export async function tryFile(base: string, file: string): Promise<DryRun> {
     const gaps = hasWorkload && report.verdict !== 'violation' ? await findGaps(scenario, report) : [];
     output.push(...report.violations.map(({ seen }) => seen).filter((seen) => !output.includes(seen)));
     const lacksWrites = !hasWritten(report) && !scenario.disabledRules?.includes('writes/succeed');
-    const isWorking = hasWorkload && report.verdict === 'pass' && gaps.length === 0 && !lacksWrites;
-    const uncompared = isWorking ? await callFromEventLoop(() => findUncompared(scenario)) : [];
-    const allPorts = [...observed.ports, ...ports];
-    return { ...observed, ports: allPorts, hasBooted, output, report, gaps, lacksWrites, uncompared };
+    return { ...observed, ports: [...observed.ports, ...ports], hasBooted, output, report, gaps, lacksWrites };
   } catch (error) {
     output.push(error instanceof ScenarioError ? error.message : describeError(error));
     const failed = { hasBooted: false, report: undefined, gaps: [], lacksWrites: true };
@@ -140,22 +130,6 @@ async function withinLimit<Result>(scenario: Scenario, work: () => Result): Prom
 
 function findGaps(scenario: Scenario, report: RunReport): Promise<Gap[]> {
   return callFromEventLoop(() => findRunGaps(scenario, report, (more) => runSeed(scenario, NO_FAULTS, more)));
-}
-
-/** Runs the trials that a campaign starts with. Leaves violations for the test to report, so that none is waived. */
-function findUncompared(scenario: Scenario): Gap[] {
-  const trials = scenario.extension?.namedSeeds;
-  if (trials === undefined) return [];
-  const run: RunPlan = (each, plan) => runSeedWithin(RUN_LIMIT_MILLIS)(each, trials.first, { plan });
-  const tested = trials
-    .list(scenario, run)
-    .flatMap(({ seeds, turn }) => (turn === 'before' ? seeds : []))
-    .slice(0, MAX_TRIALS)
-    .map((seed) => trials.search(scenario, seed, run)!)
-    .reduce((sum, report) => (report.verdict === 'violation' ? sum : addCounts(sum, report.tested)), NOTHING_TESTED);
-  return findUnmet(scenario, listTrials(tested))
-    .filter(({ rule }) => rule === 'data/compared')
-    .map(gapOf);
 }
 
 function observationsIn(coverage: object): Readonly<Observations> {

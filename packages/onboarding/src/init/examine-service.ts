@@ -114,19 +114,9 @@ async function tryWorkload(
   onProgress('Trying the workload without faults.');
   const tried = await complete(boot.draft, first);
   const workload = { ...first, waivers: findWaivers(tried.dryRun) };
-  if (workload.waivers.length === 0) return waiveUncompared(tried, workload);
+  if (workload.waivers.length === 0) return { attempt: tried, workload };
   onProgress('Trying it again, this time allowing routes and outgoing calls that always fail.');
-  return waiveUncompared(await complete(tried.draft, workload), workload);
-}
-
-/** Waives the routes that `serialRuns` cannot compare. This changes no run, so it needs no further dry run. */
-function waiveUncompared({ draft, dryRun }: Attempt, workload: Workload): { attempt: Attempt; workload: Workload } {
-  const { uncompared = [] } = dryRun;
-  const routes = uncompared.filter(({ subject }) => subject !== undefined);
-  return {
-    attempt: { draft, dryRun: { ...dryRun, uncompared: uncompared.filter((gap) => !routes.includes(gap)) } },
-    workload: { ...workload, waivers: [...workload.waivers, ...routes] },
-  };
+  return { attempt: await complete(tried.draft, workload), workload };
 }
 
 /**

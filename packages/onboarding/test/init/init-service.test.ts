@@ -165,20 +165,6 @@ it('discovers routes from the running service and adds a test once a write succe
   expect(read('.github/workflows/barksim.yml')).toContain('scenario: ["service"]');
 });
 
-it('waives only the write whose effect serial runs cannot see, and says why once', SLOW, async () => {
-  writeService(
-    `let count = 0;
-    require('express')()
-      .get('/count', (_, response) => response.json({ count }))
-      .post('/count', (_, response) => response.json({ count: (count += 1) }))
-      .post('/hidden', (_, response) => response.end())
-      .listen(4000);`,
-    ['express'],
-  );
-  expect((await init('pass')).match(/no visible effect/g)).toHaveLength(1);
-  expect(read(SCENARIO).match(/data\/compared[^']*/g)).toEqual(['data/compared:POST /hidden']);
-});
-
 it('does not mistake a login redirect for a write', SLOW, async () => {
   writeService("require('express')().post('/orders', (_, response) => response.redirect('/login')).listen(4000);", [
     'express',
