@@ -26,6 +26,9 @@ import { EXIT, type ExitStatus } from './exit-status.ts';
 import { print, printError, printHarnessError, printJson, printProblem, type Terminal } from './output/terminal.ts';
 import type { BuiltInScenarios } from './project/catalog.ts';
 
+// The bundle keeps its own record of the current project, so in-process callers need its copy of this function.
+export { withinProject };
+
 /** The commands, grouped under their `--help` headings. */
 const GROUPS: Readonly<Record<string, readonly CommandEntry[]>> = {
   'Find bugs': [

@@ -3,7 +3,7 @@ import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import path from 'node:path';
 import { PassThrough, Writable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
-import { withinProject, type Project } from '@barksim/project';
+import type { Project } from '@barksim/project';
 import { filesIn, testProject, withSourceMaps, workingDirectory } from '../../../../testing/test-kit.ts';
 import type * as CommandLine from '../../src/command-line.ts';
 import type * as Library from '../../src/index.ts';
@@ -68,6 +68,7 @@ export async function barksim(args: readonly string[], options: InProcessOptions
 /** Calls the bundle's `assertHolds` in this process, inside the test's project. */
 export async function assertHoldsInProject(name: string, options = {}, env = {}): Promise<void> {
   const { assertHolds }: typeof Library = await withSourceMaps(() => import(LIBRARY));
+  const { withinProject }: typeof CommandLine = await withSourceMaps(() => import(COMMAND_LINE));
   await withinProject(testProject(env), () => assertHolds(name, options));
 }
 

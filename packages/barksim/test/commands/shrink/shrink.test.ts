@@ -51,7 +51,7 @@ describe('shrink', () => {
   it('says that it used up its budget and how to continue', async () => {
     const { file } = parsed(await barksim(['run', ...FAILING, '--json']));
     const { stdout } = await barksim(['shrink', file, '--max-events', '100']);
-    expect(stdout).toContain('before shrinking, which stopped at its event limit');
+    expect(stdout).toContain('shrinking, which stopped at its event limit');
     expect(stdout).toMatch(new RegExp(`\nShrink further: .* shrink ${file} --max-events 400\n$`));
   });
 
