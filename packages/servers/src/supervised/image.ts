@@ -1,5 +1,4 @@
 /** An image is the content of a data directory at the start of each run. */
-import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import v8 from 'node:v8';
 import zlib from 'node:zlib';
@@ -60,16 +59,7 @@ export function nameOfImage(prefix: string, { identity }: Installation, inputs: 
 }
 
 export function packImage(image: Image): Buffer {
-  return zlib.gzipSync(v8.serialize(sharingEqualFiles(image)), { level: 1 });
-}
-
-/** Makes equal files one object, which V8 serializes only once. PostgreSQL copies its catalog for each database. */
-function sharingEqualFiles(entry: Image | Uint8Array, files = new Map<string, Uint8Array>()): Image | Uint8Array {
-  if (!ArrayBuffer.isView(entry))
-    return new Map(Array.from(entry, ([name, content]) => [name, sharingEqualFiles(content, files)]));
-  const hash = createHash('sha256').update(entry).digest('hex');
-  if (!files.has(hash)) files.set(hash, entry);
-  return files.get(hash)!;
+  return zlib.gzipSync(v8.serialize(image), { level: 1 });
 }
 
 export function unpackImage(packed: Buffer): Image {

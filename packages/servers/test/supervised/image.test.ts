@@ -2,20 +2,13 @@ import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import { expect, it } from 'vitest';
 import { SLOW, temporaryFolder } from '../../../../testing/test-kit.ts';
-import { captureImage, packImage, restoreImage, unpackImage, type Image } from '../../src/supervised/image.ts';
+import { captureImage, restoreImage, type Image } from '../../src/supervised/image.ts';
 
 const IMAGE: Image = new Map<string, Uint8Array | Image>([
   ['first', Buffer.from('1')],
   ['second', Buffer.from('2')],
   ['folder', new Map()],
 ]);
-
-it('packs equal files only once', () => {
-  const image: Image = new Map([...IMAGE, ['copy', Buffer.from('1')]]);
-  const unpacked = unpackImage(packImage(image));
-  expect(unpacked).toEqual(image);
-  expect(unpacked.get('copy')).toBe(unpacked.get('first'));
-});
 
 it('restores a file that the server has replaced with another file from the image', () => {
   const data = temporaryFolder('data-');
