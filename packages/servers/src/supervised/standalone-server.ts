@@ -66,7 +66,7 @@ export class StandaloneServer {
           `does not start: it never listens on port ${launch.port}. Check its options in the scenario`,
         );
     } catch (error) {
-      this.close();
+      this.#server.closeAndWait();
       throw error;
     }
   }
