@@ -243,7 +243,7 @@ describe('a campaign', () => {
   it('throws if no seed can run, instead of returning an empty list of failures', async () => {
     const options = { scenario: clockReader(), seeds: firstSeeds(5) };
     await expect(runCampaign(options)).rejects.toThrow(
-      /^cannot run test\/clock-reader, seed no-faults: Date\.now was called/,
+      /^cannot run test\/clock-reader, seed no-faults: in .*: Date\.now was called/,
     );
     expect(await runCampaign({ ...options, returnsBroken: true })).toMatchObject({
       endedBy: 'broken',

@@ -59,7 +59,7 @@ const CALLS: Record<string, [call: string, instead: string]> = {
 /** Other node contract violations, and the error that each one produces. */
 const CONTRACT_ERRORS: Record<string, RegExp> = {
   'async handler':
-    /^ContractError: a handler of n1 \(leaky\) returned \[object Promise\]: expected nothing.*for 'Tick', event 1/,
+    /^ContractError: in n1's timer handler for 'Tick', event 1 .* returned \[object Promise\]: expected nothing/,
   'async helper that nobody waits for': new RegExp(
     `^ContractError: ${TICK}, at leaky-catalog.*: a handler created a promise: handlers must be synchronous`,
   ),
@@ -190,7 +190,7 @@ it.each(CAPTURED_CALLS)('strict campaigns detect a reference to %s that a module
   const output = execFileSync(process.execPath, ['--input-type=module', '-e', program], { encoding: 'utf8' });
   expect(output).toContain(`${call} was called during a run. Instead, use `);
   expect(output).toContain(CALLS[call]![1]);
-  expect(output).toMatch(new RegExp(`${TICK}, at leaky-catalog.mjs:\\d+\\)`));
+  expect(output).toMatch(new RegExp(`${TICK}, at leaky-catalog.mjs:\\d+: `));
 });
 
 it('these tests cover every scenario in the catalog', () => {

@@ -43,7 +43,7 @@ describe('shrink', () => {
     const { file } = parsed(await barksim(['run', 'raft/swarm', '--bug', 'E9', '--json']));
     const found = readFailureFile(path.resolve(workingDirectory(), file));
     const small = (await shrinkFailure(findScenario('raft/swarm')!, found, { signal: AbortSignal.abort() }))!;
-    expect(describeFailure(small, undefined)).toContain('before shrinking, which was interrupted');
+    expect(describeFailure(small, undefined)).toContain('shrinking, which was interrupted');
     const terminal = createTerminal(process, { NO_COLOR: '1' }, 'barksim');
     expect(shrinkFurtherLines(terminal, file, small)).toEqual([`Shrink further: barksim shrink ${file}`]);
   });
