@@ -24,7 +24,7 @@ import {
   type SurveyedRequest,
 } from './script.ts';
 import { noteFailedRace, prepareSnapshots, readSnapshot, readWithExpiring } from './snapshots/read-snapshot.ts';
-import { findSecretCells, findSecretTables, restoreCells, restoreName } from './snapshots/secret-cells.ts';
+import { findSecretCells, findSecretNames, restoreCells, restoreName } from './snapshots/secret-cells.ts';
 import { cellOfText, type Row, type Snapshot } from './snapshots/snapshot.ts';
 
 const STEP_LIMIT_MICROS: Micros = MINUTE;
@@ -195,8 +195,8 @@ export class ScriptPlayer {
     const result = { ...known, state: await this.#readState(reads), endMicros: this.#nowMicros };
     if (mode !== 'serial') return result;
     const cells = snapshotsOf(result).flatMap((each) => findSecretCells(each, this.#guest.mask));
-    const tables = snapshotsOf(result).flatMap((each) => findSecretTables(each, this.#guest.mask));
-    return { ...result, initial, secrets: { cells, tables } };
+    const names = snapshotsOf(result).flatMap((each) => findSecretNames(each, this.#guest.mask));
+    return { ...result, initial, secrets: { cells, names } };
   }
 
   /** Runs the preparatory steps, then the steps under test, intercepting their requests to send them later. */

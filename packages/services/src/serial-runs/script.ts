@@ -7,7 +7,7 @@ import { anything, count, fields, listOf, recordOf, text, trueOrFalse } from '@b
 import type { HttpRequest } from '../recorded-requests/exchange.ts';
 import { PLANNED_STEP, type PlannedStep } from '../workload/planned-steps.ts';
 import type { Noise } from './snapshots/compare.ts';
-import { mapTables } from './snapshots/fields.ts';
+import { mapNames } from './snapshots/fields.ts';
 import type { SecretCell } from './snapshots/secret-cells.ts';
 import type { Snapshot } from './snapshots/snapshot.ts';
 
@@ -98,7 +98,7 @@ export function mapExpectation(
   replace: (each: Snapshot) => Snapshot,
   rename: (name: string) => string,
 ): Expectation {
-  const map = (each: Snapshot): Snapshot => mapTables(replace(each), (table, rows) => [rename(table), rows]);
+  const map = (each: Snapshot): Snapshot => mapNames(replace(each), rename);
   const outcomes = serial.map(({ replies, state, bodies }) => ({
     replies,
     state: map(state),
@@ -162,8 +162,8 @@ export interface ScriptResult extends Outcome {
   readonly initial?: Snapshot;
   /** The data after a final period without requests. Only set if `Script.sending` is absent. */
   readonly afterIdling?: Snapshot;
-  /** The values and table names that contain credentials. Only set for serial runs. */
-  readonly secrets?: Readonly<Record<'cells' | 'tables', readonly SecretCell[]>>;
+  /** The values, keys and table names that contain credentials. Only set for serial runs. */
+  readonly secrets?: Readonly<Record<'cells' | 'names', readonly SecretCell[]>>;
 }
 
 export interface ScriptProbe extends RuntimeProbe {

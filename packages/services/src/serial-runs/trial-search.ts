@@ -68,8 +68,8 @@ export class TrialSearch {
   readonly #stage: Stage;
   readonly #subject: Subject;
   readonly #cache: Map<string, ScriptRun>;
-  /** The masked form of each table name that contains a credential. */
-  readonly #secretTables = new Map<string, string>();
+  /** The masked form of each key or table name that contains a credential. */
+  readonly #secretNames = new Map<string, string>();
 
   /** `cache` holds the baseline runs, which send one request at a time, so that other searches can reuse them. */
   constructor(stage: Stage, subject: Subject, variation: Variation, cache = new Map<string, ScriptRun>()) {
@@ -169,8 +169,8 @@ export class TrialSearch {
   mask(name: string): string {
     let masked = name;
     // Longer names go first, because masking a shorter name inside one would keep it from matching.
-    const tables = [...this.#secretTables].sort(([left], [right]) => right.length - left.length);
-    for (const [table, stars] of tables) masked = masked.replaceAll(table, () => stars);
+    const secrets = [...this.#secretNames].sort(([left], [right]) => right.length - left.length);
+    for (const [secret, stars] of secrets) masked = masked.replaceAll(secret, () => stars);
     return maskPrivateValues(masked);
   }
 
@@ -306,7 +306,7 @@ export class TrialSearch {
     const script = { ...this.#scriptOf({ mode: 'serial', order, waitMicros, how: '' }), variant };
     const key = JSON.stringify(script);
     const run = this.#cache.get(key) ?? runScript(this.#stage, planOf(this.#stage, script));
-    for (const [table, masked] of run.secrets?.tables ?? []) this.#secretTables.set(table, masked);
+    for (const [name, masked] of run.secrets?.names ?? []) this.#secretNames.set(name, masked);
     this.#cache.delete(key);
     this.#cache.set(key, run);
     if (this.#cache.size > MAX_CACHED_RUNS) this.#cache.delete(this.#cache.keys().next().value!);

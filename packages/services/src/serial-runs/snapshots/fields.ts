@@ -79,6 +79,24 @@ export function mapCells(snapshot: Snapshot, replace: (cell: Cell) => Cell): Sna
   return mapTables(snapshot, (table, rows) => [table, rows.map((row) => mapFields({ table, row }, replace))]);
 }
 
+/** Returns a copy of a snapshot with its tables and its object keys, at any depth, renamed. */
+export function mapNames(snapshot: Snapshot, rename: (name: string) => string): Snapshot {
+  const renameKeys = (row: Row): Row =>
+    Object.fromEntries(Object.entries(row).map(([key, cell]) => [rename(key), cell]));
+  const renamed = mapTables(snapshot, (table, rows) => [rename(table), rows.map(renameKeys)]);
+  return mapCells(renamed, (cell) => (isRecord(cell) ? renameKeys(cell) : cell));
+}
+
+/** Returns a snapshot's distinct table names and object keys. */
+export function listNames(snapshot: Snapshot): string[] {
+  const names = new Set<string>();
+  mapNames(snapshot, (name) => {
+    names.add(name);
+    return name;
+  });
+  return [...names];
+}
+
 /** Serializes a value in a way that doesn't depend on the order of its keys or elements. */
 export function unorderedText(cell: Cell | undefined): string {
   if (typeof cell !== 'object' || cell === null) return JSON.stringify(cell) ?? '';

@@ -1,17 +1,17 @@
 /**
- * Redacts credentials in the snapshots in a failure file. They can be in values, or in table names, since a stub's
- * tables are named after URL paths. Each keeps a short checksum, so that a replay can still match it with its own data.
+ * Redacts credentials in the snapshots in a failure file. They can be in values, keys or table names (a stub's
+ * tables are named after URL paths). Each keeps a short checksum, so that a replay can match it with its own data.
  */
 import { createHash } from 'node:crypto';
 import { standsFor } from '@barksim/sim-core/internal';
 import { isSecretColumn, isSecretName } from '@barksim/wire';
-import { fieldsOf, isRecord, mapCells } from './fields.ts';
+import { fieldsOf, isRecord, listNames, mapCells } from './fields.ts';
 import type { Snapshot } from './snapshot.ts';
 
 const MASKED = '(masked)';
 const CHECKSUM_LENGTH = 8;
 
-/** A value or table name that contains a credential, and its masked form. */
+/** A value, key or table name that contains a credential, and its masked form. */
 export type SecretCell = readonly [value: string, masked: string];
 
 /** Finds the values that contain credentials. `mask` must come from the run that produced the snapshot. */
@@ -21,9 +21,9 @@ export function findSecretCells(snapshot: Snapshot, mask: (texts: string[]) => s
   return texts.flatMap(({ text }, at) => (masked[at] === text ? [] : [[text, masked[at]!] as const]));
 }
 
-/** Like `findSecretCells`, but for table names. */
-export function findSecretTables({ nodes }: Snapshot, mask: (text: string) => string): SecretCell[] {
-  const names = Object.values(nodes).flatMap(Object.keys);
+/** Like `findSecretCells`, but for table names and object keys. */
+export function findSecretNames(snapshot: Snapshot, mask: (text: string) => string): SecretCell[] {
+  const names = listNames(snapshot);
   return names.map((name) => [name, mask(name)] as const).filter(([name, masked]) => masked !== name);
 }
 
@@ -31,9 +31,8 @@ export function findSecretTables({ nodes }: Snapshot, mask: (text: string) => st
 export function restoreName(name: string, known: readonly Snapshot[]): string {
   const masked = name.replace(/ #[\da-f]{8}$/, '');
   if (masked === name) return name;
-  const tables = known.flatMap(({ nodes }) => Object.values(nodes).flatMap(Object.keys));
   const fields = known.flatMap(fieldsOf).map(({ field }) => field);
-  return [...tables, ...fields].find((each) => standsFor(name, each)) ?? masked;
+  return [...known.flatMap(listNames), ...fields].find((each) => standsFor(name, each)) ?? masked;
 }
 
 export function maskCells(snapshot: Snapshot, secrets: ReadonlyMap<string, string>): Snapshot {
