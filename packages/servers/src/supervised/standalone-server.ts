@@ -66,6 +66,7 @@ export class StandaloneServer {
           `does not start: it never listens on port ${launch.port}. Check its options in the scenario`,
         );
     } catch (error) {
+      // Don't call `close()`: a subclass's override would use fields that aren't initialized yet.
       this.#server.closeAndWait();
       throw error;
     }

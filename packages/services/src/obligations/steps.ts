@@ -10,7 +10,7 @@ export function listSteps(report: RunReport, _runAgain: unknown, { disabledRules
   const written = Object.entries(report.tested.steps ?? {}).filter(([step]) => !recorded.has(step));
   return written.flatMap(([step, activity]) => {
     if (!isRuleOn(disabledRules, 'steps/succeed', step)) return [];
-    const missing = describeUntested(step, activity, report);
+    const missing = describeUntested(step, activity);
     const ofStep: Obligation = {
       rule: 'steps/succeed',
       subject: step,
@@ -64,11 +64,10 @@ function recordedNamesIn({ plan }: RunReport): Set<string> {
   return new Set(plan.workload?.steps.flatMap(({ name, request }) => (request === undefined ? [] : [name])));
 }
 
-function describeUntested(step: string, activity: StepActivity, { inconclusive }: RunReport): string | undefined {
-  const { outcomes = {}, errors = {}, unexplained = errors, effects, unreplayed } = activity;
+function describeUntested(step: string, activity: StepActivity): string | undefined {
+  const { outcomes = {}, unexplained, effects, unreplayed } = activity;
   if (unreplayed !== undefined) return Object.keys(unreplayed).join(' ');
-  // An inconclusive run means that the test process found no fault or crash to explain the error.
-  if (outcomes['unknown'] !== undefined && inconclusive.length > 0)
+  if (unexplained !== undefined)
     return (
       `The step '${step}' fails without any fault: ${Object.keys(unexplained)[0]}. ` +
       'Check its host and port. If the error is expected, catch it in the step.'

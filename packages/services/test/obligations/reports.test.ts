@@ -148,6 +148,16 @@ describe('a step', () => {
     expect(gapsIn(listSteps(report, undefined, {} as Scenario))).toEqual(gapWith(text));
   });
 
+  it("is not blamed for another step's unexplained error", () => {
+    const afterCrash = { outcomes: { ok: 1, unknown: 1 }, errors: { refused: 1 } };
+    const wrongPort = { ...afterCrash, unexplained: { 'refused by shop:81': 1 } };
+    const report = reportOf({ inconclusive: ['steps/succeed'], tested: { steps: { afterCrash, wrongPort } } });
+    expect(listSteps(report, undefined, {} as Scenario)).toMatchObject([
+      { missing: undefined },
+      { missing: expect.stringContaining('fails without any fault: refused by shop:81.'), nodes: [] },
+    ]);
+  });
+
   it.each([
     [{ effects: { changes: 1 } }, { db: 1 }, undefined],
     [{ succeeded: { [ROUTE]: 1 } }, { db: 1 }, 'No step changes any data in db. Add a step that writes.'],
