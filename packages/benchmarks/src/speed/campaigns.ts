@@ -23,16 +23,16 @@ export const CAMPAIGNS: readonly Campaign[] = [
   { scenario: 'raft/swarm', seeds: 300, baseline: '391bdcb1' },
   { scenario: 'barkfs/swarm', seeds: 100, baseline: 'e82ed654' },
   { scenario: 'counter', seeds: 20, project: 'examples/counter', baseline: 'e82ed654' },
-  { scenario: 'chain', seeds: 200, project: 'examples/protocols', baseline: '2c9bd466' },
+  { scenario: 'chain', seeds: 200, project: 'examples/protocols', baseline: '391bdcb1' },
   { scenario: 'multi-paxos', seeds: 200, project: 'examples/protocols', baseline: '2c9bd466' },
   { scenario: 'udp', seeds: 10, project: 'examples/async-raft', baseline: '2c9bd466' },
-  { scenario: 'gossip', seeds: 10, project: 'packages/benchmarks/large-cluster', baseline: '2c9bd466' },
+  { scenario: 'gossip', seeds: 10, project: 'packages/benchmarks/large-cluster', baseline: '391bdcb1' },
   {
     scenario: 'sharding',
     seeds: 1,
     project: 'examples/protocols',
     failing: { bug: 'forgets-requests', seed: 272 },
-    baseline: '2c9bd466',
+    baseline: '391bdcb1',
   },
 ];
 
