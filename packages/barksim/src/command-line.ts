@@ -182,16 +182,17 @@ class ParserError extends Error {}
 
 /** Parses the arguments. Returns undefined after `--help` or `--version`, and throws UsageError on invalid input. */
 async function chooseCommand(line: CommandLine): Promise<ChosenCommand | undefined> {
+  const args = line.args[0] === 'help' ? [...line.args.slice(1), '--help'] : line.args;
   const entries = Object.values(GROUPS).flat();
   // The parser can only choose a command that is named in the arguments, so don't wait for the others to load.
   const commands: ListedCommand[] = await Promise.all(
-    entries.map(async (entry) => (line.args.includes(nameOfCommand(entry)) ? load(entry) : entry)),
+    entries.map(async (entry) => (args.includes(nameOfCommand(entry)) ? load(entry) : entry)),
   );
   const parser = createParser(line.terminal);
   let chosen: ChosenCommand | undefined;
   for (const command of commands) {
     const choose = (parsed: Arguments): never => {
-      checkFlagValues(line.args, command.options);
+      checkFlagValues(args, command.options);
       chosen = { command, parsed };
       throw new ParsingFinished();
     };
@@ -199,12 +200,11 @@ async function chooseCommand(line: CommandLine): Promise<ChosenCommand | undefin
     parser.command(command.usage, false, (own) => addOptions(own, command), choose);
   }
   try {
-    await parser.parseAsync([...line.args], {}, (_error, _parsed, output) => {
+    await parser.parseAsync([...args], {}, (_error, _parsed, output) => {
       if (output !== '') print(line.terminal, output);
     });
   } catch (error) {
-    if (error instanceof ParserError)
-      throw explainUsage(error.message, line.args, await Promise.all(entries.map(load)));
+    if (error instanceof ParserError) throw explainUsage(error.message, args, await Promise.all(entries.map(load)));
     if (!(error instanceof ParsingFinished)) throw error;
   }
   return chosen;

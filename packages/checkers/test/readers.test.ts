@@ -207,7 +207,7 @@ describe('an invalid file', () => {
     ],
     [
       '{"client":1,"f":"write","value":1,"invoked":1,"returned":2}\n{"client":1,"f":"write",',
-      /^line 2: .* is not JSON/,
+      /^line 2: .* is not JSON on its own; expected a history with /,
     ],
     [
       '{"client":1,"f":"write","value":1,"invoked":5,"returned":2}',

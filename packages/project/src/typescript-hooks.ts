@@ -11,20 +11,27 @@ import {
   type ResolveHookContext,
 } from 'node:module';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import type { MessagePort } from 'node:worker_threads';
 import { compileTypeScript } from '@barksim/processes/compile-typescript';
 import { clearResolverCaches, compilerOptionsOf, findModule, isTypeScript } from '@barksim/processes/find-module';
-import type { OxcError } from 'oxc-transform';
+import { transformSync, type OxcError } from 'oxc-transform';
 
 /** The decorator helpers' URL. It is passed in because Node.js 20 has no `import.meta.resolve` on the hooks thread. */
 let decoratorsUrl: string;
 /** The `package.json` of the package that `barksim` imports resolve to. */
 let manifestUrl: string;
+/** Receives the path of each JavaScript file that may be an ES module, except for dependencies. */
+let loadedFiles: MessagePort;
 /** The most recent value of the `reload` query parameter, which `importUserModule` adds to bypass the module cache. */
 let lastReload: string | undefined;
 
 /** Node.js calls this with the `data` passed to `register`. */
-export function initialize(data: { readonly manifestUrl: string; readonly decoratorsUrl: string }): void {
-  ({ manifestUrl, decoratorsUrl } = data);
+export function initialize(data: {
+  readonly manifestUrl: string;
+  readonly decoratorsUrl: string;
+  readonly loadedFiles: MessagePort;
+}): void {
+  ({ manifestUrl, decoratorsUrl, loadedFiles } = data);
 }
 
 type Awaitable<Value> = Value | Promise<Value>;
@@ -86,6 +93,8 @@ export function load(
   const reload = reloadOf(url) ?? lastReload;
   if (reload !== lastReload) clearResolverCaches();
   lastReload = reload;
+  const mayBeModule = /^file:[^?#]+\.m?js([?#]|$)/.test(url) && context.format !== 'commonjs';
+  if (mayBeModule && !url.includes('/node_modules/')) loadedFiles.postMessage(fileURLToPath(url));
   if (!/^file:[^?#]+\.m?tsx?([?#]|$)/.test(url)) return nextLoad(url, context);
   const file = fileURLToPath(url);
   const { code, map, errors } = compileTypeScript(file, fs.readFileSync(file, 'utf8'), 'module');
@@ -101,6 +110,12 @@ export function load(
     source: `${code}${helpers}\n//# sourceMappingURL=data:application/json;base64,${inlineMap}`,
     shortCircuit: true,
   };
+}
+
+/** Returns the first syntax error in a JavaScript module, with its position in the stack trace. */
+export function findSyntaxError(file: string): SyntaxError | undefined {
+  const [error] = transformSync(file, fs.readFileSync(file, 'utf8'), { sourceType: 'module' }).errors;
+  return error && syntaxError(error);
 }
 
 /** Converts a compiler error to a SyntaxError. Its position is only available from the code frame. */

@@ -57,6 +57,17 @@ it("points to the user's source line when a dependency throws", async () => {
   await expect(loadNames()).rejects.toThrow('cannot load a.sim.mjs: Error: refused (a.sim.mjs:2:1)');
 });
 
+it.each(['a.sim.mjs', 'b.mjs', 'c.js'])('points to a syntax error in the ES module %s', async (broken) => {
+  writeProject({
+    'package.json': { type: 'module' },
+    'a.sim.mjs': "import './b.mjs';",
+    'b.mjs': "import './c.js';",
+    'c.js': '',
+    [broken]: '\nexport const x = ;',
+  });
+  await expect(loadNames()).rejects.toThrow(`cannot load a.sim.mjs: SyntaxError: Unexpected token (${broken}:2:18)`);
+});
+
 describe('a scenario file is refused', () => {
   const cases: [string, string, RegExp][] = [
     ['if it throws', '\nconst text: any = null;\ntext.length;', /TypeError: .*'length'.* \(sim\/a\.sim\.ts:3:6\)$/],

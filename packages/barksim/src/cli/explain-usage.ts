@@ -7,7 +7,6 @@ import { nameOfCommand, type ListedCommand } from './command.ts';
 export function explainUsage(message: string, args: readonly string[], commands: readonly ListedCommand[]): UsageError {
   const names = commands.map(nameOfCommand);
   const typed = args.find((word) => !word.startsWith('-'));
-  if (typed === 'help') return new UsageError('for help, run `barksim --help` or `barksim <command> --help`');
   if (typed === undefined && args.length > 0)
     return new UsageError(`unexpected ${args[0]}: expected a command, --help or --version`);
   if (typed === undefined)

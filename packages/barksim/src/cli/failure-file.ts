@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import {
   adaptFailure,
   describeError,
+  InputFileError,
   readFailureFile,
   runStoppable,
   SEED_LIMIT_MILLIS,
@@ -44,14 +45,7 @@ export async function readFailure(catalog: Catalog, file: string, terminal?: Ter
 
 /** Like `readFailure`, but doesn't run the scenario to check that the server replies in the file are still usable. */
 export async function readFailureToReplay(catalog: Catalog, file: string): Promise<FailureWithScenario> {
-  if (/^[\w-]+$/.test(file) && !fs.existsSync(file))
-    throw new UsageError(
-      `cannot read ${file}: no such file; expected a failure file. ` +
-        'To run a seed, use `barksim run SCENARIO --seed SEED`',
-    );
-  if (file.endsWith('.html'))
-    throw new UsageError(`${file} is an HTML page: open it in your browser, or pass the .json failure file`);
-  const failure = readFailureFile(file);
+  const failure = readArgument(file);
   let found: FoundScenario;
   try {
     found = await findScenarioOfFile(catalog, failure.scenario);
@@ -60,6 +54,18 @@ export async function readFailureToReplay(catalog: Catalog, file: string): Promi
     throw error instanceof UsageError ? new UsageError(`cannot run ${file}: ${error.message}`) : error;
   }
   return { failure: adaptPlan(found.scenario, failure, file), ...found };
+}
+
+/** Like `readFailureFile`, but its errors also say where failure files come from. */
+function readArgument(file: string): Failure {
+  try {
+    return readFailureFile(file);
+  } catch (error) {
+    if (!(error instanceof InputFileError)) throw error;
+    throw new UsageError(
+      `${error.message}. When a seed fails, \`barksim run\` and \`barksim fuzz\` save a .json failure file`,
+    );
+  }
 }
 
 async function adaptRecordings(scenario: Scenario, failure: Failure): Promise<Failure> {

@@ -115,7 +115,10 @@ async function readArguments(
   if (areScenarios.includes(true))
     throw new UsageError(`unexpected argument ${JSON.stringify(second)}: expected one scenario, or only program files`);
   if (second !== undefined || first.includes('=')) return programsOf(words, args);
-  if (!fs.existsSync(first)) throw new UsageError(`cannot load ${first}: no such file`);
+  if (!fs.existsSync(first))
+    throw new UsageError(
+      `cannot load ${first}: no such file; expected a scenario, or a program file as in api=server.js`,
+    );
   throw new UsageError(
     `cannot tell whether ${first} is a program or a scenario: pass it as ${quoted(withHostName(first))} ` +
       'if it is a program, or rename it to *.sim.ts if it is a scenario',

@@ -57,7 +57,7 @@ export async function findScenario(
     const scenario = scenarios.find(({ name }) => name === preferred) ?? onlyScenario(scenarios, wanted);
     return { scenario, catalogUrl: catalogUrlOf('file', file), failures };
   }
-  return findByName(catalog, layout, wanted, 'run `barksim list` to see all scenarios');
+  return findByName(catalog, layout, wanted, 'expected a name from `barksim list`, or a file such as sim/store.sim.ts');
 }
 
 /**

@@ -16,7 +16,6 @@ async function refusal(args: readonly string[]): Promise<string> {
 describe('a usage error prints one line', () => {
   const cases: [string[], RegExp][] = [
     [[], /^missing command: expected one of init, record, list, .*, gallery; see /],
-    [['help', 'fuzz'], /`barksim <command> --help`$/],
     [['-v'], /^unexpected -v: expected a command, --help or --version$/],
     [['fuz'], /^unknown command "fuz"; did you mean fuzz\?$/],
     [['frobnicate'], /^unknown command "frobnicate": expected one of init, record, list, /],
@@ -45,7 +44,7 @@ describe('a usage error prints one line', () => {
     [['run', 'raft/swarm', '--out='], /^invalid --out "": expected a path$/],
     [['run', 'raft/swam'], /^unknown scenario "raft\/swam"; did you mean raft\/swarm\?$/],
     [['run', 'swarm'], /^unknown scenario "swarm"; did you mean raft\/swarm or barkfs\/swarm\?$/],
-    [['fuzz', 'paxos'], /^unknown scenario "paxos"; run `barksim list` to see all scenarios$/],
+    [['fuzz', 'paxos'], /^unknown scenario "paxos"; expected a name from `barksim list`, or a file such as \S+$/],
     [['run', 'raft/swarm', '--bug', 'R99'], /^unknown bug "R99" for raft\/swarm; did you mean R9 or /],
     [
       ['run', 'raft/swarm', '--bug', 'Z99'],
@@ -104,7 +103,7 @@ describe('a usage error prints one line', () => {
       /^expected only one of --cluster, --data, --devcontainer and --example$/,
     ],
     [['record'], /^missing command; usage: `barksim record/],
-    [['run', 'absent.js'], /^cannot load absent\.js: no such file$/],
+    [['run', 'absent.js'], /^cannot load absent\.js: no such file; expected a scenario, or .* api=server\.js$/],
     [['run', 'a.js', 'b.js', '--nodes', '100'], /^--nodes is only for --maelstrom$/],
     [['run', 'a.js', 'b.js', '--nodes', '101'], /^invalid --nodes "101": expected an integer from 1 to 100$/],
     [['run', 'a.js', 'b.js', '--faults', 'restart-as'], /^unknown --faults kind "restart-as"/],
@@ -118,8 +117,9 @@ describe('a usage error prints one line', () => {
     [['debug', 'raft/swam'], /^unknown scenario "raft\/swam"; did you mean raft\/swarm\?$/],
     [['debug', 'absent.json'], /absent\.json/],
     [['replay', 'absent.json'], /absent\.json/],
-    [['replay', '0'], /To run a seed, use `barksim run SCENARIO --seed SEED`$/],
-    [['shrink', 'no-faults'], /To run a seed, use /],
+    [['replay', '0'], /^cannot read 0: no such file.*`barksim run` and `barksim fuzz` save a \.json failure file$/],
+    [['replay', 'absent.html'], /^cannot read absent\.html: no such file/],
+    [['shrink', 'no-faults'], /^cannot read no-faults: no such file.* save a \.json failure file$/],
     [['replay', '.'], /directory/],
   ];
   it.each(cases)('barksim %j', async (args, expected) => {

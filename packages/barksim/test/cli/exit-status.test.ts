@@ -33,6 +33,13 @@ describe('exit status 0', () => {
     );
   });
 
+  it('for help, which prints the same as --help', async () => {
+    for (const command of [[], ['fuzz']]) {
+      const { stdout } = await barksim([...command, '--help']);
+      expect(await barksim(['help', ...command])).toMatchObject({ status: 0, stdout, stderr: '' });
+    }
+  });
+
   it('for --help, --version and list', async () => {
     for (const args of [['--help'], ['run', '--help'], ['--version'], ['list']]) {
       expect(await barksim(args)).toMatchObject({ status: 0, stderr: '' });

@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import type { Host, Scenario } from '@barksim/sim-core';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { filesIn, SLOW, workingDirectory } from '../../../../testing/test-kit.ts';
+import { filesIn, SLOW, workingDirectory, writeProject } from '../../../../testing/test-kit.ts';
 import { assertHolds, type SimulationOptions } from '../../src/test-runners/assert-holds.ts';
 import { dice } from '../support/dice.ts';
 import { barksim, parsed } from '../support/run-barksim.ts';
@@ -214,10 +214,24 @@ export default defineScenario({
     it('warns about saved failures only if their scenario no longer exists', SLOW, async () => {
       const file = await failAndChangeTo(FIXED.replace("'dice'", "'cubes'"));
       const { stderr } = await barksim(['fuzz', 'cubes', ...FUZZ]);
-      expect(stderr).toContain('skipped 1 saved failure from the unknown scenario "dice"');
+      expect(stderr).toContain("skipped 1 saved failure whose scenario isn't in `barksim list`");
       expect(stderr).toContain(file);
       fs.writeFileSync(path.join(workingDirectory(), 'other.sim.ts'), FIXED);
       expect((await barksim(['fuzz', 'cubes', ...FUZZ])).stderr).not.toContain('skipped');
+    });
+
+    it('warns once about scenarios in other directories, until the config includes them', SLOW, async () => {
+      writeProject({
+        'package.json': {},
+        'dice.sim.ts': FIXED,
+        'other/a.sim.ts': PLAYER.replace("'dice'", "'a'"),
+        'other/b.sim.ts': PLAYER.replace("'dice'", "'b'"),
+      });
+      for (const file of ['other/a.sim.ts', 'other/b.sim.ts']) await barksim(['fuzz', file, ...FUZZ]);
+      const { stderr } = await barksim(['fuzz', 'dice', ...FUZZ]);
+      expect(stderr).toMatch(/skipped 2 saved failures .* add it to `scenarios` in barksim\.config\.ts/);
+      writeProject({ 'barksim.config.ts': "export default { scenarios: '**/*.sim.ts' };" });
+      expect((await barksim(['fuzz', 'dice', ...FUZZ])).stderr).not.toContain('skipped');
     });
 
     it('does not mistake a removed check for a fix', SLOW, async () => {

@@ -31,7 +31,11 @@ function readJsonLine(text: string, line: number): unknown {
   const element = text.replace(/^\[(?=\s*\{)/, '').replace(/,$/, '');
   const value = tryJson(element, line) ?? tryJson(element.replace(/\]$/, ''), line);
   if (value !== undefined) return value;
-  throw new MalformedHistory(line, `${quote(text)} is not JSON`, 'one JSON object per line, or one array of them');
+  throw new MalformedHistory(
+    line,
+    `${quote(text)} is not JSON on its own`,
+    'a history with one JSON object per line, or one array of them',
+  );
 }
 
 /** Pairs each element of a JSON array with its line number. If any elements share a line, they all get line 1. */

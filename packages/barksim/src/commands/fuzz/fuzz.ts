@@ -257,13 +257,15 @@ function warnOfUnshrunk({ terminal, scenario, failures }: FuzzPlan): void {
 
 /** Warns about saved failures whose scenario is unknown. It's only a warning, since a test file may define it. */
 async function warnOfUnknownScenarios(catalog: Catalog, { terminal, scenario, failures }: FuzzPlan): Promise<void> {
-  for (const [name, files] of groupSavedFailures(failures)) {
-    if (name === scenario.name || !(await isUnknownScenario(catalog, name))) continue;
-    const count = counted(files.length, 'saved failure');
-    const skipped = `skipped ${count} from the unknown scenario ${JSON.stringify(name)}`;
-    const remedy = 'If you renamed the scenario, update "scenario" in these files. If you removed it, delete them';
-    printError(terminal, printable(`barksim: ${skipped}. ${remedy}: ${files.join(', ')}`));
-  }
+  const skipped: string[] = [];
+  for (const [name, files] of groupSavedFailures(failures))
+    if (name !== scenario.name && (await isUnknownScenario(catalog, name))) skipped.push(...files);
+  if (skipped.length === 0) return;
+  const problem = `skipped ${counted(skipped.length, 'saved failure')} whose scenario isn't in \`barksim list\``;
+  const remedy =
+    "If a scenario's file is elsewhere, add it to `scenarios` in barksim.config.ts. " +
+    'If you renamed or removed a scenario, update "scenario" in its failure files or delete them';
+  printError(terminal, printable(`barksim: ${problem}: ${skipped.join(', ')}. ${remedy}`));
 }
 
 async function replaySaved({ terminal, scenario, catalogUrl, failures, args }: FuzzPlan): Promise<SavedFailure[]> {

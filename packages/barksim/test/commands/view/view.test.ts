@@ -61,11 +61,11 @@ it('a campaign writes pages only with --out', async () => {
   expect(filesIn('out')).toEqual(['ticks.seed-0.bug-skips.html', 'ticks.seed-0.bug-skips.json']);
 });
 
-it.each(['view', 'replay'])('%s says to open an existing page in the browser', async (command) => {
+it.each(['view', 'replay'])('%s refuses a page, and says where failure files come from', async (command) => {
   writeProject({ 'page.html': '<!doctype html>' });
   expect(await barksim([command, 'page.html'])).toMatchObject({
     status: 2,
-    stderr: expect.stringContaining('page.html is an HTML page: open it in your browser'),
+    stderr: expect.stringMatching(/page\.html is not a failure file: .* save a \.json failure file\n$/),
   });
 });
 
