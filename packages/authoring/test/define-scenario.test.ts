@@ -214,6 +214,8 @@ describe('a scenario gives a clear message', () => {
     ["`answers.answer` didn't return an object", { answers: { answer() {} } }],
     ['`answers.answer` returned no `id`', { answers: { answer: () => ({ result: null }) } }],
     ["`request` didn't return a pair", { request: (request: unknown) => request }],
+    ['`request` returned "store" as the destination', { request: (request: unknown) => ['store', request] }],
+    ['`request` returned undefined as the destination', { request: (request: unknown) => [undefined, request] }],
     ["there is a handler for 'anwser'", { answers: { anwser() {} } }],
   ])('for clients: %s', (message, mistake) => {
     const reply = (_state: unknown, { id }: any, from: number, node: Node<any>) =>
@@ -242,6 +244,14 @@ describe('a scenario gives a clear message', () => {
     const trace = ({ kind, data }: TraceLine) => kind === 'note' && notes.add(data);
     expect(runStore(({ id }) => ({ id, value: 'a' }), trace).verdict).toBe('pass');
     expect([...notes]).toEqual(['records null, because `answers.answer` returned `value` but no `result`']);
+  });
+
+  it('for a reply whose `id` has the wrong type', () => {
+    const notes = new Set<unknown>();
+    const trace = ({ kind, data }: TraceLine) => kind === 'note' && notes.add(data);
+    const { violations } = runStore(({ id }) => ({ id: String(id) }), trace);
+    expect(violations).toMatchObject([{ seen: 'client has never completed an operation' }]);
+    expect([...notes]).toEqual(['ignores a reply, because its `id` has type string instead of number']);
   });
 
   it('for a short time limit without a unit', () => {

@@ -40,7 +40,7 @@ describe('branch', () => {
     ['branch delay 200', "invalid delay '200': expected a time such as 200ms or 1.5s"],
     ['branch without pause', 'no pause in this run: expected one of crash, partition'],
     ['branch fire', 'event 0 does not handle a timer'],
-    ['compare x', 'no branches yet; see help branch'],
+    ['compare x', 'no branches yet; type `help branch`'],
   ])('explains the error in: %s', async (command, message) => {
     expect(await answerTo(target, command)).toContain(`error: ${message}`);
   });

@@ -38,9 +38,9 @@ describe('step and back', () => {
         "       n3  operation 1 starts  { f: 'tell', text: 'n3-0' }",
         "       n3 -> n1  rumor  { text: 'n3-0' }",
         "       n3 -> n2  rumor  { text: 'n3-0' }",
-        '       n3  operation 1 ends ok  1',
+        '       n3  operation 1 returns  1',
         '       note:  told n3-0',
-        '       changed nextRumor (see changed)',
+        '       changed nextRumor (type `changed`)',
       ].join('\n'),
     );
   });
@@ -81,7 +81,7 @@ describe('goto and violation', () => {
       }),
     };
     const answer = await answerTo({ scenario: checkedAtEnd, seed: '7' }, 'violation');
-    expect(answer).toContain('operation 10 ends ok');
+    expect(answer).toContain('operation 10 returns');
     expect(answer).toMatch(/^VIOLATION of relay\/quiet \(event \d+, 0\.\d+s; found after event \d+\)$/m);
   });
 });
@@ -91,7 +91,7 @@ describe('next and previous', () => {
     expect(await answerTo(target, 'goto 50', 'next n2')).toMatch(/^#\d+ {2}\S+ {2}n2/);
     expect(await answerTo(target, 'goto 50', 'next sync')).toContain('sync ends');
     expect(await answerTo(target, 'goto 50', 'next thanks')).toMatch(/<- n\d {2}thanks/);
-    expect(await answerTo(target, 'next heal')).toContain('heal crash');
+    expect(await answerTo(target, 'next heal')).toContain('end of crash');
     const there = await arrival('goto 50', 'next tell');
     expect(await arrival('goto 200', `goto ${there + 1}`, 'previous tell')).toBe(there);
   });
@@ -101,7 +101,7 @@ describe('next and previous', () => {
   });
 
   it('find the faults that target a node', async () => {
-    expect(await answerTo(target, 'goto 87', 'next n2')).toContain('heal crash');
+    expect(await answerTo(target, 'goto 87', 'next n2')).toContain('end of crash');
     expect(await answerTo(target, 'next partition', 'previous n1 fault')).toContain('No earlier event');
   });
 

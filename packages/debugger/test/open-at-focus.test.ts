@@ -31,13 +31,13 @@ async function firstEventOf(target: DebugTarget): Promise<number> {
 
 describe("a failure opens at its story's focus and mentions the other read in a race", () => {
   const target = withFocus({ focus, rival });
-  const reason = `The bug may be in this event. To go to the violation at event ${violation}, `;
+  const reason = `The bug may be in event 33. To go to the violation at event ${violation}, `;
   const otherRead = `The other read in this race is event 21 on n1, at ${file}:${line}.`;
   const source = new RegExp(`^> +${line} +host\\.sendWhenDurable`, 'm');
 
   it('at the prompt', async () => {
     const [greeting, atViolation] = (await runScript(target, ['violation'])).transcript.split('(33) violation\n');
-    expect(greeting).toContain(`${reason}type violation.\n${otherRead}\n#33 `);
+    expect(greeting).toContain(`${reason}type \`violation\`.\n${otherRead}\n#33 `);
     expect(greeting).toMatch(source);
     expect(atViolation).not.toMatch(source);
   });

@@ -21,7 +21,7 @@ describe('a script', () => {
         '#0  start: the nodes boot',
         '(0) goto 12',
         '#12  0.101576s  n3 <- n2  thanks  { count: 1 }',
-        '       changed asked (see changed)',
+        '       changed asked (type `changed`)',
         '(12) state n3 asked',
         'n3 asked: Set(1) { 1 }',
         '(12) quit',
@@ -81,11 +81,11 @@ describe('a session on a terminal', () => {
   it('completes commands, nodes and paths', async () => {
     expect(await type('cl\t\nquit\n')).toContain('virtual time');
     expect(await type('goto 12\nstate n3 ask\t\nquit\n')).toContain('n3 asked: Set(1) { 1 }');
-    expect(await type('next thanks\nnext hea\t\nquit\n')).toContain('heal crash');
+    expect(await type('next thanks\nnext hea\t\nquit\n')).toContain('end of crash');
   });
 
   it('exits with status 0 after an invalid command', async () => {
-    expect(await type('nonsense\nquit\n')).toContain("unknown command 'nonsense'; type help to list all commands");
+    expect(await type('nonsense\nquit\n')).toContain("unknown command 'nonsense'; type `help` to list all commands");
   });
 });
 

@@ -34,7 +34,7 @@ describe('formatTraceLines', () => {
       ),
     ).toEqual([
       'fault crash  on n3 until 2.000000s',
-      'heal loss  from all others to leader (probability that a message is lost: 0.0007%)',
+      'end of loss  from all others to leader (probability that a message is lost: 0.0007%)',
       'fault partition  between {n1, n2} and {n3} permanently',
       'n2  sync ends',
       '  n3  boots',
@@ -81,7 +81,7 @@ describe('formatTraceLines', () => {
       'n1 -> n2  Vote  duplicated; the copy arrives much later',
       'n1 -> n2  Vote  corrupted in flight:  { term: 19 }',
       'fault partial-partition  between n1 and n2, n2 and n3 permanently (messages are ...',
-      'heal bridge-partition  with bridge n2 between {n1} and {n3} permanently',
+      'end of bridge-partition  with bridge n2 between {n1} and {n3} permanently',
     ]);
   });
 });

@@ -23,7 +23,7 @@ describe('a violation report', () => {
                            n1  operation 33 starts  { f: 'tell', text: 'n1-11' }
                            n1 -> n2  rumor  { text: 'n1-11' }
                            n1 -> n3  rumor  { text: 'n1-11' }
-                           n1  operation 33 ends ok  12
+                           n1  operation 33 returns  12
                            note:  told n1-11
         #197  1.200233s  n2 <- n1  rumor  { text: 'n1-11' }
         #198  1.200279s  n2 <- n3  rumor  { text: 'n3-11' }

@@ -24,6 +24,13 @@ describe('the run without faults', () => {
     expect(result).toMatchObject({ seedsRun: 3, endedBy: 'seeds', tested: { checks: { 'ring/late': 3 } } });
   });
 
+  it('counts as a failure in progress updates', async () => {
+    const counts: number[] = [];
+    const scenario = withDeadline({ check: () => 'wrong' });
+    await runCampaign({ scenario, seeds: firstSeeds(3), onProgress: ({ failures }) => counts.push(failures) });
+    expect(counts.at(-1)).toBe(1);
+  });
+
   it('ends the campaign if it fails, and reports a plan without faults', async () => {
     const result = await runCampaign({ scenario: withDeadline({ check: () => 'wrong' }), seeds: firstSeeds(3) });
     expect(result).toMatchObject({ endedBy: 'first-run', failures: [{ seed: NO_FAULTS }] });

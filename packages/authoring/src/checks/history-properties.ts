@@ -213,7 +213,7 @@ export function progress(options: { readonly within?: Duration } = {}): Check {
   return checkOf({
     name: 'clients make progress',
     isReadyMade: true,
-    expected: `each client completes an operation within ${formatMicros(withinMicros)} after the last fault`,
+    expected: `each client completes an operation within ${formatMicros(withinMicros)} once no faults remain`,
     isChecked: ({ faultsEndMicros }) => faultsEndMicros + withinMicros,
     applies: ({ history }) => history.operations.length > 0,
     check(_nodes, { history, view }, { faultsEndMicros }) {
@@ -241,7 +241,11 @@ export function findWaitingClient(
   const waiting = operations.find(
     (operation) => !served.has(operation.client) && view.isUp(operation.client) && hadChance(operation),
   );
-  return waiting && `${view.nameOf(waiting.client)} hasn't completed an operation since ${formatMicros(sinceMicros)}`;
+  if (waiting === undefined) return undefined;
+  const name = view.nameOf(waiting.client);
+  const wasServed = operations.some(({ client, outcome }) => client === waiting.client && outcome === 'ok');
+  if (!wasServed) return `${name} has never completed an operation`;
+  return `${name} hasn't completed an operation since ${formatMicros(sinceMicros)}`;
 }
 
 /** Returns a test for whether any operation (of kind `f`, if given) succeeded. Until then, there's nothing to check. */

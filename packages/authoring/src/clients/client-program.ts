@@ -145,6 +145,7 @@ export function createClient<Request extends ClientRequest, Message extends Type
   function sendAttempt(state: ClientState, node: Node<Message>): void {
     const pair = request(state.current as Request, node, state.attempt);
     if (pair?.length !== 2) refuseResult('request', "didn't return a pair: expected [node, message]");
+    if (typeof pair[0] !== 'number') checkDestination(pair[0]);
     node.send(...pair);
     state.retryTimer = node.after(timeoutMicros, 'retry');
   }
@@ -177,7 +178,9 @@ export function createClient<Request extends ClientRequest, Message extends Type
     const { id, result = null, outcome = 'ok' } = answer;
     if (id === undefined)
       refuseResult(`answers.${type}`, "returned no `id`: include the request's `id` in the reply, and return it");
-    if (state.current?.id !== id) return;
+    if (state.current === null) return;
+    if (typeof id !== typeof state.current.id) noteIdType(node, typeof id, typeof state.current.id);
+    if (state.current.id !== id) return;
     node.cancelTimer(state.retryTimer);
     if (outcome !== 'retry' && state.reading !== null) delete state.unread![state.reading];
     if (outcome === 'retry') {
@@ -227,6 +230,17 @@ export function createClient<Request extends ClientRequest, Message extends Type
       retry,
     },
   }) as Program<ClientState, Message>;
+}
+
+/** Throws unless a destination that isn't a node id is a list, which `node.send` also accepts. */
+function checkDestination(to: unknown): void {
+  if (typeof to === 'object' && to !== null && Symbol.iterator in to) return;
+  refuseResult('request', `returned ${JSON.stringify(to)} as the destination: expected a node id, from node.find()`);
+}
+
+/** Explains why a reply can't match any request. It isn't an error, because a client may ignore replies on purpose. */
+function noteIdType({ probe }: Node, seen: string, expected: string): void {
+  probe.note(() => `ignores a reply, because its \`id\` has type ${seen} instead of ${expected}`);
 }
 
 function refuseResult(option: string, problem: string): never {

@@ -121,7 +121,7 @@ export function describeSerialRuns(
     ...describeNames('`ignore` entries that match nothing in fault-free runs', '', unusedIgnores),
   ];
   return [
-    style.strong('Compared with serial runs'),
+    style.strong('Trials compared with serial runs'),
     ...lines.map((line) => wrapped(printable(line), width, '  ', '    ')),
   ].join('\n');
 }

@@ -117,12 +117,12 @@ it('serial runs report what they compared and what they cannot detect', () => {
   const generated = { 'a.id': 1, 'b.id': 1, 'c.id': 1, 'a.hash': 1, 'b.hash': 1 };
   expect(describe({})).toBe('');
   expect(describe({ planned, compared: { pairs: 5, faults: 2 } })).toMatchInlineSnapshot(`
-    "Compared with serial runs
+    "Trials compared with serial runs
       5 of 6 pairs of requests, 2 of 3 faults"
   `);
   expect(describe({ planned: { ...planned, faults: { 0: 1 } }, dependent: 2, generated, unusedIgnores: { at: 1 } }))
     .toMatchInlineSnapshot(`
-      "Compared with serial runs
+      "Trials compared with serial runs
         0 of 6 pairs of requests
         2 pairs cannot overlap, because one request needs the reply to the other
         to also compare interrupted requests, put \`call-fault\` in \`faults\` and add a request that writes

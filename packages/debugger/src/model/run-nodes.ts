@@ -86,7 +86,7 @@ export class RunNodes {
     return parts.slice(0, MAX_PARTS).map(describeText).join(' ');
   }
 
-  /** Lists the messages that a node sent in `lines`, such as `vote to n1, n2; entry 3 to n1`. Can be empty. */
+  /** Lists the messages that a node sent in `lines`, such as `vote to n1, n2, and entry 3 to n1`. Can be empty. */
   listSent(node: string | undefined, lines: readonly TraceLine[]): string {
     const sent = lines.filter(({ kind, from }) => kind === 'send' && from === node);
     return listMessages(sent, (line) => this.nameMessage(line));
@@ -103,10 +103,10 @@ export class RunNodes {
   }
 }
 
-/** Lists messages with their receivers, such as `vote to n1, n2; entry 3 to n1`. */
+/** Lists messages with their receivers, such as `vote to n1, n2, and entry 3 to n1`. */
 export function listMessages(sent: readonly TraceLine[], nameMessage: (line: TraceLine) => string): string {
   const receiversOf = (lines: readonly TraceLine[]): string => [...new Set(lines.map(({ to }) => to))].join(', ');
-  return [...groupBy(sent, nameMessage)].map(([name, lines]) => `${name} to ${receiversOf(lines)}`).join('; ');
+  return [...groupBy(sent, nameMessage)].map(([name, lines]) => `${name} to ${receiversOf(lines)}`).join(', and ');
 }
 
 /** Returns a function that describes a failed run's messages and timers, using the node's own `describe` hook. */

@@ -114,7 +114,7 @@ function wordLine(line: TraceLine, style: LineStyle): Wording {
     case 'fault':
     case 'heal':
       return [
-        [`${kind} ${type}`],
+        [`${kind === 'heal' ? 'end of' : kind} ${type}`],
         (width) => joinFaultText(describeFault(data as Fault, nodeNames, (value) => inOneLine(value, width))),
       ];
     case 'fault-step':
@@ -141,7 +141,8 @@ function wordLine(line: TraceLine, style: LineStyle): Wording {
     case 'invoke':
     case 'return': {
       const { id, operation, result } = (data ?? {}) as { id?: number; operation?: unknown; result?: unknown };
-      const [what, value] = kind === 'invoke' ? ['starts', operation] : [`ends ${line.type}`, result];
+      const ending = line.type === 'ok' ? 'returns' : `ends with outcome ${line.type}`;
+      const [what, value] = kind === 'invoke' ? ['starts', operation] : [ending, result];
       return [[node, `operation ${id} ${what}`], (width) => inOneLine(value, width)];
     }
     case 'boot':

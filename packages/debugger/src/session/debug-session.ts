@@ -59,7 +59,7 @@ export class DebugSession implements CommandContext {
   open(): string[] {
     const { cursor, target } = this;
     const { totalEvents, violation } = cursor.timeline;
-    const explanation = openAtFocus(cursor, target, 'type violation');
+    const explanation = openAtFocus(cursor, target, 'type `violation`');
     return [
       `${printable(nameTarget(target))}: ${totalEvents} events.`,
       ...(violation === undefined ? ['No property was violated in this run.'] : []),

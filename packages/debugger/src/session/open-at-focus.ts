@@ -21,7 +21,7 @@ export function openAtFocus(cursor: DebugCursor, target: DebugTarget, toViolatio
   else cursor.moveToFocus(focus);
   const isSameEvent = focus?.eventIndex === violation.eventIndex;
   const where = isSameEvent ? 'the end of this event' : `event ${violation.eventIndex}`;
-  const reason = `The bug may be in this event. To go to the violation at ${where}, ${toViolation}.`;
+  const reason = `The bug may be in event ${focus?.eventIndex}. To go to the violation at ${where}, ${toViolation}.`;
   return [
     ...(cursor.focus === undefined ? [] : [reason]),
     ...(rival === undefined ? [] : [`The other read in this race is ${nameFocus(rival)}.`]),

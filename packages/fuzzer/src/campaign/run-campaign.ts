@@ -40,13 +40,7 @@ import { StartError } from '../seeds/start-watch.ts';
 import { runSeedWithin, type DescribeTrace } from '../seeds/stoppable.ts';
 import { Verifier, type VerifyOptions } from '../verify/verifier.ts';
 import { BatchSize } from './batch-size.ts';
-import {
-  CampaignTotals,
-  countFailedSeeds,
-  type CampaignEnd,
-  type CampaignFailure,
-  type CampaignResult,
-} from './campaign-result.ts';
+import { CampaignTotals, type CampaignEnd, type CampaignFailure, type CampaignResult } from './campaign-result.ts';
 
 const DEFAULT_EXAMINED_PER_TITLE = 200;
 
@@ -111,6 +105,7 @@ export interface CampaignProgress {
   readonly namedRun: number;
   readonly namedCount: number;
   readonly seedsRun: number;
+  /** Number of runs that have failed, including the fault-free run. */
   readonly failures: number;
   readonly wallMillis: number;
 }
@@ -343,7 +338,7 @@ class Campaign {
   #reportProgress(unexamined: readonly ViolatingSeed[] = []): void {
     const { seedsRun, failures } = this.#totals;
     const wallMillis = this.#wallMillis();
-    const failed = countFailedSeeds([...failures, ...unexamined]);
+    const failed = new Set([...failures, ...unexamined].map(({ seed }) => seed)).size;
     const { startMillis, ...current } = this.#current;
     const stageMillis = this.#nextBatch === 0 ? 0 : wallMillis - startMillis;
     this.#options.onProgress?.({ ...current, stageMillis, seedsRun, failures: failed, wallMillis });

@@ -1,7 +1,7 @@
 /** Generates a scenario for a service, runs it without faults, and reports what the user still has to fix. */
 import path from 'node:path';
 import { ProjectCopy } from '@barksim/servers/internal';
-import type { Gap } from '@barksim/sim-core';
+import { counted, type Gap } from '@barksim/sim-core';
 import { isSuccess, isWriteRoute } from '@barksim/wire';
 import { findPrisma } from '../prisma/find-prisma.ts';
 import { findFiles, relativePath, type Package } from '../repository/packages.ts';
@@ -216,11 +216,14 @@ function listFacts({ draft, dryRun }: Attempt, { port, recording, routes, prefix
   const source = describeSchema(draft);
   const failing = dryRun.responses.find(({ status }) => status >= 500);
   const steps = recording === undefined ? routes.join(', ') : `the recorded requests${prefix && ` under ${prefix}`}`;
+  const omitted = recording === undefined ? [...new Set(dryRun.routes)].filter((route) => !routes.includes(route)) : [];
+  const others = omitted.length > 1 ? ` and ${counted(omitted.length - 1, 'other route')}` : '';
+  const omission = omitted.length > 0 ? ` It leaves out ${omitted[0]}${others}.` : '';
   return [
     madeUp.length > 0 && `\`init\` made up values for ${madeUp.join(', ')}.`,
     source !== undefined && dryRun.report !== undefined && `The tables come from ${source}.`,
     dryRun.hasBooted && `The service listens on port ${port}.`,
     failing !== undefined && `${failing.route} returns status ${failing.status}.`,
-    dryRun.hasBooted && steps !== '' && `The workload sends ${steps}.`,
+    dryRun.hasBooted && steps !== '' && `The workload sends ${steps}.${omission}`,
   ].filter((fact) => fact !== false);
 }

@@ -56,7 +56,7 @@ export function describeEmptyRecording({ end }: Session, { packages }: Package, 
   if (end === undefined || end === 0) return [NO_REQUESTS, NO_SERVER, ...('hono' in packages ? [HONO] : [])];
   if (program === undefined) return [NO_REQUESTS];
   const runner = program[0]!.endsWith('ts') && 'tsx' in packages ? 'npx tsx' : 'node';
-  const plain = `\`${runner} ${program.join(' ')}\``;
+  const plain = `\`npx barksim record -- ${runner} ${program.join(' ')}\``;
   return [NO_REQUESTS, `If the script fails before it starts the service, record the service directly with ${plain}.`];
 }
 

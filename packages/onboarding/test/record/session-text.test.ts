@@ -52,8 +52,8 @@ it.each<[string, Partial<Session>, string[]]>([
 });
 
 it.each([
-  [1, { hono: '4' }, '`node app.ts serve`'],
-  [1, { tsx: '4' }, '`npx tsx app.ts serve`'],
+  [1, { hono: '4' }, '`npx barksim record -- node app.ts serve`'],
+  [1, { tsx: '4' }, '`npx barksim record -- npx tsx app.ts serve`'],
   [0, {}, 'The command has to start the service itself'],
   [undefined, { hono: '4' }, "Hono's app.request()"],
 ])('for an empty recording with status %s and dependencies %j, says "%s"', (end, dependencies, advice) => {

@@ -315,6 +315,6 @@ export function findUnusedServer(report: RunReport): Obligation[] {
   const hasRequests = nodes.some(({ requests }) => Object.keys(requests).length > 0);
   if (server === undefined || hasRequests || hasOwnChecks(report) || isEmptyRun(report.tested)) return [];
   const ports = describePorts(report, server.name);
-  const missing = `${ports} But no node makes a request. Add a client that uses the system.`;
+  const missing = `No node makes a request. ${ports} Add a client that uses the system.`;
   return [{ rule: 'run/has-events', nodes: nodes.map(({ name }) => name), missing }];
 }

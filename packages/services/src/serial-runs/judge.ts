@@ -13,7 +13,7 @@ export const RULE_OF_MODE = { race: 'data/serializable', serial: 'data/serializa
 
 const EXPECTED = {
   'data/serializable': 'two requests produce the same data whether they run concurrently or serially',
-  'data/atomic': 'after a fault, a request is applied completely or not at all',
+  'data/atomic': 'a successful request is applied completely, and a failed one completely or not at all',
 } as const;
 
 interface Comparison {
@@ -150,8 +150,10 @@ function judgeFault(
     const seen = `${how}. The request gets ${statusesOf(outcome)}. In the end, ${changes}.`;
     return { subject: `${route} is refused after a fault, but changes data`, seen, isWarning: true };
   }
+  const before = findOrder(serial, [])?.state;
+  const isLost = before !== undefined && compareSnapshots(state, before, noise).rows.length === 0;
   const lines = [
-    `no run of ${route} without faults leaves this data`,
+    isLost ? `${route} succeeds, but its changes are lost` : `no run of ${route} without faults leaves this data`,
     how,
     `${replies.length > 1 ? 'the request and its retry get' : 'the request gets'} ${statusesOf(outcome)}`,
     ...describeFirstTry(replies.length > 1 ? beforeRetry : state, serial, noise),

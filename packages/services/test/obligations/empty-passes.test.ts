@@ -106,7 +106,7 @@ const EMPTY_PASSES: readonly Case[] = [
     'a server that only writes its log',
     { nodes: { server: run(`process.getBuiltinModule('fs').writeFileSync('log', 'up'); ${serve()}`) } },
     'run/has-events',
-    'no node makes a request',
+    'No node makes a request',
   ],
   [
     'a server that exits later',

@@ -105,6 +105,27 @@ describe('a fault', () => {
     expect(subjectsOf(findingsOf('fault', outcomeOf([500, 200], 5, { beforeRetry: data(balance) })))).toEqual(subjects);
   });
 
+  it.each([
+    [[200], 0, 'POST /pay succeeds, but its changes are lost'],
+    [[500, 200], 0, 'POST /pay succeeds, but its changes are lost'],
+    [[200], 3, 'no run of POST /pay without faults leaves this data'],
+  ])('with the statuses %j and the balance %i is summarized as "%s"', (statuses, balance, summary) => {
+    expect(findingsOf('fault', outcomeOf(statuses, balance))[0]!.seen.split('\n')[0]).toBe(summary);
+  });
+
+  it.each([
+    ['/balance', 'status 200'],
+    ['/balance?of=ada', "url '/balance?of=ada', status 200"],
+  ])('that changes a read of %s is reported as a different response', (target, details) => {
+    const reading = (body: number): Outcome => {
+      const replies = { 'GET /balance': [{ target, status: 200, body }] };
+      return outcomeOf([200], 0, { state: { nodes: { replies }, unreadable: {} } });
+    };
+    expect(findingsOf('fault', reading(3), { serial: [reading(5)] })[0]!.seen).toContain(
+      `body is 3 instead of 5 in the response to GET /balance (${details})`,
+    );
+  });
+
   it('is reported with what the first attempt wrote and left out', () => {
     expect(
       findingsOf('fault', outcomeOf([500, 200], 8, { beforeRetry: data(3) }))[0]!

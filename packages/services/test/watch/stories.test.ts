@@ -218,5 +218,5 @@ it('a story shows a lost datagram at its step, and counts repeats for each sende
   const { story } = await callFromEventLoop(() => withStory(scenario, failureOf(scenario, runSeed(scenario, '1'))!));
   const text = story!.lines.map((line) => line.text).join('\n');
   expect(text).toMatch(/n1 runs a timer.*"item11".*\[lost in transit: udp to n3/);
-  expect(new Set(text.match(/happened \d+ times/g))).toEqual(new Set(['happened 3 times']));
+  expect(new Set(text.match(/\d+ similar events/g))).toEqual(new Set(['3 similar events']));
 });

@@ -114,7 +114,7 @@ const branches: Command = {
   run(context) {
     const names = listBranches(context);
     return names.length === 0
-      ? ['No branches yet (see help branch).']
+      ? ['No branches yet (type `help branch`).']
       : names.map((name) => describeBranch(context, name));
   },
 };
@@ -140,7 +140,7 @@ const compare: Command = {
 function findBranch(context: CommandContext, name: string | undefined): Timeline {
   const found = name === undefined ? undefined : context.branches.get(name);
   if (found !== undefined) return found.timeline;
-  if (context.branches.size === 0) throw new CommandError('no branches yet; see help branch');
+  if (context.branches.size === 0) throw new CommandError('no branches yet; type `help branch`');
   const problem = name === undefined ? 'missing branch' : `unknown branch '${name}'`;
   throw new CommandError(`${problem}: expected one of ${listBranches(context).join(', ')}`);
 }

@@ -49,7 +49,7 @@ export function findCommand(name: string): Command | undefined {
 export function parseCommand(name: string): Command {
   const command = findCommand(name);
   if (command !== undefined) return command;
-  const advice = didYouMean(name, COMMAND_NAMES) || '; type help to list all commands';
+  const advice = didYouMean(name, COMMAND_NAMES) || '; type `help` to list all commands';
   throw new CommandError(`unknown command '${name}'${advice}`);
 }
 

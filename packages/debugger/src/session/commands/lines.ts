@@ -157,7 +157,7 @@ const deleteBreakpoint: Command = {
     const all = lines.breakpoints;
     const removed = all.filter(({ id }) => word === undefined || String(id) === word);
     if (word !== undefined && removed.length === 0)
-      throw new CommandError(`unknown breakpoint '${word}'; type break to list them`);
+      throw new CommandError(`unknown breakpoint '${word}'; type \`break\` to list them`);
     for (const file of new Set(removed.map((each) => each.file))) {
       const kept = all.filter((each) => each.file === file && !removed.includes(each));
       await lines.setBreakpoints(file, kept);

@@ -31,9 +31,9 @@ export function showPosition(context: CommandContext): string[] {
   for (const line of activity) shown.push(`       ${line}`);
   for (const line of within.slice(0, DETAIL_LINES)) shown.push(describeEffect(line, style));
   if (within.length > DETAIL_LINES)
-    shown.push(palette.faint(`       and ${within.length - DETAIL_LINES} more (see list 0)`));
+    shown.push(palette.faint(`       and ${within.length - DETAIL_LINES} more (type \`list 0\`)`));
   if (change !== undefined && change.patches.length > 0) {
-    shown.push(palette.faint(`       changed ${changedFields(change).join(', ')} (see changed)`));
+    shown.push(palette.faint(`       changed ${changedFields(change).join(', ')} (type \`changed\`)`));
   }
   const { violation } = cursor.timeline;
   if (cursor.focus !== undefined) shown.push(...showFocusedLine(cursor, style));
@@ -79,7 +79,7 @@ export function describeActivity(cursor: DebugCursor, style: CallStyle): string[
   return [
     ...steps.slice(0, DETAIL_LINES).map((step) => describeStep(step, style)),
     ...(steps.length > DETAIL_LINES
-      ? [style.palette.faint(`and ${steps.length - DETAIL_LINES} more (see calls)`)]
+      ? [style.palette.faint(`and ${steps.length - DETAIL_LINES} more (type \`calls\`)`)]
       : []),
     ...[...new Set(losses)].slice(0, DETAIL_LINES).map(style.palette.bad),
   ];
@@ -102,6 +102,6 @@ export function describeViolation(violation: ReportedViolation, { cursor, style 
     ...violation.seen.split('\n').map((line, place) => `       ${place === 0 ? 'seen' : '    '}      ${line}`),
     ...(violation.evidence === undefined
       ? []
-      : [`       evidence  event ${violation.evidence} (see why ${violation.evidence})`]),
+      : [`       evidence  event ${violation.evidence} (type \`why ${violation.evidence}\`)`]),
   ];
 }

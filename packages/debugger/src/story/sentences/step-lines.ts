@@ -22,7 +22,7 @@ export function stepLines(step: StepFact, trails: readonly Trail[], steps: Steps
   const roles = trails.toReversed().flatMap(({ role }) => (role ? `${role.action} ${describeValue(role.value)}` : []));
   const remarks = [
     ...steps.narration.ending.mask([...new Set(roles)]),
-    ...(isLoop ? [`happened ${earlier.length} times since event ${earlier[0]!.at.eventIndex}`] : []),
+    ...(isLoop ? [`${earlier.length} similar events since event ${earlier[0]!.at.eventIndex}`] : []),
     ...(broken === undefined ? [] : [`breaks the rule ${broken.rule}`]),
   ];
   const sentences = describeStep(step, trails, steps);

@@ -7,6 +7,8 @@ const MAX_LINES = 8;
 const MAX_COLUMNS = 5;
 const MAX_VALUE_LENGTH = 80;
 const MASKED = '***';
+/** Starts the name of a table that holds the responses to one route's final reads. */
+const REPLIES = 'replies.';
 
 /** Returns one clause per differing row, such as `balance is 7 instead of 10 in db.accounts (id 1)`. */
 export function describeDifference({ rows }: Difference): string[] {
@@ -70,7 +72,8 @@ function listSome(rows: readonly RowDifference[], describe: (row: RowDifference)
 }
 
 /** Returns a label such as `db.users (name 'Ada')`. Generated columns appear only if the row has no others. */
-function describeRow({ table, row, fields, generated }: RowDifference): string {
+function describeRow(difference: RowDifference): string {
+  const { table, row, fields, generated } = asResponse(difference) ?? difference;
   const same = Object.keys(row).filter(
     (key) => row[key] !== null && !fields.some(({ name }) => `${name}.`.startsWith(`${key}.`)),
   );
@@ -78,6 +81,15 @@ function describeRow({ table, row, fields, generated }: RowDifference): string {
   const columns = (given.length > 0 ? given : same).map((key) => `${key} ${show(key, row[key]!)}`);
   if (columns.length > MAX_COLUMNS) columns.splice(MAX_COLUMNS, Infinity, '…');
   return columns.length === 0 ? table : `${table} (${columns.join(', ')})`;
+}
+
+/** Relabels a row that holds the response to a final read. Omits the URL if the route already shows it. */
+function asResponse(difference: RowDifference): RowDifference | undefined {
+  const { target, ...rest } = difference.row;
+  if (!difference.table.startsWith(REPLIES) || typeof target !== 'string') return undefined;
+  const route = difference.table.slice(REPLIES.length);
+  const row = route.endsWith(` ${target}`) ? rest : { url: target, ...rest };
+  return { ...difference, table: `the response to ${route}`, row };
 }
 
 /** Formats a value. It's masked before it's truncated, because a partial credential wouldn't be recognized. */
