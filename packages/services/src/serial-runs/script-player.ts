@@ -25,7 +25,7 @@ import {
 } from './script.ts';
 import { noteFailedRace, prepareSnapshots, readSnapshot, readWithExpiring } from './snapshots/read-snapshot.ts';
 import { findSecretCells, findSecretNames, restoreCells, restoreName } from './snapshots/secret-cells.ts';
-import { cellOfText, type Row, type Snapshot } from './snapshots/snapshot.ts';
+import { cellOfText, FINAL_READS, type Row, type Snapshot } from './snapshots/snapshot.ts';
 
 const STEP_LIMIT_MICROS: Micros = MINUTE;
 const PAUSE_MICROS: Micros = 200 * MILLISECOND;
@@ -248,7 +248,7 @@ export class ScriptPlayer {
       };
       (replies[routeOf(read.request)] ??= []).push(row);
     }
-    return reads.length === 0 ? state : { ...state, nodes: { ...state.nodes, replies } };
+    return reads.length === 0 ? state : { ...state, nodes: { ...state.nodes, [FINAL_READS]: replies } };
   }
 
   /** Takes a snapshot, retrying until all nodes are readable. It isn't redacted, as that could skew comparisons. */

@@ -1,14 +1,12 @@
 /** Formats the difference between two snapshots for a report. */
 import { isSecretName, maskText } from '@barksim/wire';
 import { compareSnapshots, type Difference, type Noise, type RowDifference } from './compare.ts';
-import type { Cell, Snapshot } from './snapshot.ts';
+import { FINAL_READS, type Cell, type Snapshot } from './snapshot.ts';
 
 const MAX_LINES = 8;
 const MAX_COLUMNS = 5;
 const MAX_VALUE_LENGTH = 80;
 const MASKED = '***';
-/** Starts the name of a table that holds the responses to one route's final reads. */
-const REPLIES = 'replies.';
 
 /** Returns one clause per differing row, such as `balance is 7 instead of 10 in db.accounts (id 1)`. */
 export function describeDifference({ rows }: Difference): string[] {
@@ -86,8 +84,9 @@ function describeRow(difference: RowDifference): string {
 /** Relabels a row that holds the response to a final read. Omits the URL if the route already shows it. */
 function asResponse(difference: RowDifference): RowDifference | undefined {
   const { target, ...rest } = difference.row;
-  if (!difference.table.startsWith(REPLIES) || typeof target !== 'string') return undefined;
-  const route = difference.table.slice(REPLIES.length);
+  const prefix = `${FINAL_READS}.`;
+  if (!difference.table.startsWith(prefix) || typeof target !== 'string') return undefined;
+  const route = difference.table.slice(prefix.length);
   const row = route.endsWith(` ${target}`) ? rest : { url: target, ...rest };
   return { ...difference, table: `the response to ${route}`, row };
 }

@@ -1,6 +1,9 @@
 /** A snapshot holds every node's data at one point in a run, as JSON. */
 import { parseJson } from '../../recorded-requests/exchange.ts';
 
+/** The placeholder node whose tables hold the responses to a trial's final reads, one table for each route. */
+export const FINAL_READS = 'replies';
+
 export type Cell = null | boolean | number | string | readonly Cell[] | { readonly [key: string]: Cell };
 export type Row = Readonly<Record<string, Cell>>;
 /** Rows keyed by table name. Row order doesn't matter, and a missing table is the same as an empty one. */
