@@ -47,7 +47,7 @@ describe('barksim record', () => {
     expect(await runRecord(['sh', '-c', 'echo $NODE_ENV; exit 3'])).toEqual({
       outcome: 'inconclusive',
       stdout: expect.stringMatching(
-        /^development\n\nNothing was recorded.*\n.*`npx barksim record -- node .*\nThe command failed with status 3\..*\n$/,
+        /^development\n\nNothing was recorded.*\n.*record -- node .*\nThe command failed with status 3\..*\n$/,
       ),
       stderr: 'Recording until the command exits or you press Ctrl-C.\n',
     });
