@@ -12,7 +12,7 @@ import { parseArgs } from 'node:util';
 import { scratchFile, WORKSPACE_ROOT } from './bootstrap/workspace.mjs';
 import { jobsOf, SEEDS_PER_NIGHT } from './nightly/jobs.mjs';
 import { GRACE_MILLIS, runTree } from './nightly/process-tree.mjs';
-import { MINUTE_MILLIS, rotated, runJobs, statusOf } from './nightly/schedule.mjs';
+import { formatTime, MINUTE_MILLIS, rotated, runJobs, statusOf } from './nightly/schedule.mjs';
 
 /** @import { JobRun, Machine } from './nightly/schedule.mjs' */
 
@@ -35,12 +35,6 @@ function readArguments() {
   if (unknown !== undefined) throw new Error(`Unknown job "${unknown}": expected one of ${names.join(', ')}.`);
   const jobs = all.filter(({ name }) => positionals.length === 0 || positionals.includes(name));
   return { jobs, seed, minutes: Number(values.minutes) };
-}
-
-/** @param {number} millis */
-function formatTime(millis) {
-  const seconds = Math.round(millis / 1_000);
-  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
 }
 
 /**

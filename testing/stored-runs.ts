@@ -14,8 +14,13 @@ export interface Claim<Run> {
   isShownBy(run: Run): boolean | Promise<boolean>;
   /** Yields a bounded number of runs to try. The first one that shows the claim is stored. */
   candidates(old: Run | undefined): Iterable<Run> | AsyncIterable<Run>;
-  /** Throws if the correct program fails too. It's called before a new run is stored. */
-  checkControl?(run: Run): void | Promise<void>;
+  /** Repeats a new run with the correct program. If that fails too, the run is a false alarm or another bug. */
+  controlOf?(run: Run): Outcome | Promise<Outcome>;
+}
+
+interface Outcome {
+  readonly seed: string;
+  readonly violations: readonly { readonly property: string; readonly seen: string }[];
 }
 
 /** A JSON file that maps names to runs. It has one line per run, so a diff shows which ones have changed. */
@@ -49,7 +54,7 @@ export class StoredRuns<Run> {
     await context.annotate(`searching for ${name}`);
     for await (const run of claim.candidates(old)) {
       if (!(await claim.isShownBy(run))) continue;
-      await claim.checkControl?.(run);
+      if (claim.controlOf !== undefined) checkControl(await claim.controlOf(run), run);
       this.#save(name, run);
       return run;
     }
@@ -64,6 +69,12 @@ export class StoredRuns<Run> {
     fs.writeFileSync(`${this.#file}.tmp`, `{\n${lines.join(',\n')}\n}\n`);
     fs.renameSync(`${this.#file}.tmp`, this.#file);
   }
+}
+
+function checkControl({ seed, violations: [violation] }: Outcome, run: unknown): void {
+  if (violation === undefined) return;
+  const { property, seen } = violation;
+  throw new Error(`the correct program violates ${property} with seed ${seed}: ${seen}\n${JSON.stringify(run)}`);
 }
 
 /** Returns the seeds from '0' up to, but not including, `count`. */

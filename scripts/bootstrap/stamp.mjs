@@ -32,7 +32,7 @@ const FILES = {
 
 /** Tests and generated files don't affect the build. */
 const IGNORED = [
-  /^packages\/[^/]+\/(test|dist|bundle|types|coverage)$/,
+  /^packages\/[^/]+\/(test|golden|dist|bundle|types|coverage)$/,
   /^examples\/[^/]+\/target$/,
   /\/(node_modules|\.turbo|\.test-results|sim\/failures|barksim-failures)$/,
   /\.tsbuildinfo$/,

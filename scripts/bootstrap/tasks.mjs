@@ -17,6 +17,7 @@ export const TASKS = {
   'test:long': (args) => setUp('all', () => test(args, { BARKSIM_LONG_TESTS: '1' })),
   'test:applications': (args) => script('tarball', 'scripts/test-applications.mjs', args),
   'test:arm64': (args) => script('tarball', 'scripts/test-arm64.mjs', args),
+  rewrite: (args) => script('all', 'scripts/rewrite.mjs', args),
   lint: () => setUp('all', lint),
   format: () => setUp('all', () => tool('oxfmt')),
   // Without --only, turbo would restore the build from its cache while other `.ci/run` steps are using it.

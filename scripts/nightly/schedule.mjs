@@ -166,3 +166,9 @@ export function statusOf(runs, isInterrupted = false) {
   if (runs.some(({ missing }) => missing.size > 0)) return 3;
   return runs.some(({ passed }) => passed > 0) ? 0 : 4;
 }
+
+/** @param {number} millis */
+export function formatTime(millis) {
+  const seconds = Math.round(millis / 1_000);
+  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
+}

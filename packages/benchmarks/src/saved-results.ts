@@ -10,8 +10,11 @@ export function readJson<Content>(file: URL | string): Content {
   return JSON.parse(fs.readFileSync(file, 'utf8'));
 }
 
-/** Writes a JSON object with one entry per line, so that a diff shows which bugs changed. */
-export function writeEntries(file: URL, entries: readonly (readonly [string, unknown])[]): void {
-  const lines = entries.map(([name, value]) => `  "${name}": ${JSON.stringify(value)}`);
-  fs.writeFileSync(file, `{\n${lines.join(',\n')}\n}\n`);
+/** Atomically sets one entry of a JSON object. Each entry has its own line, so a diff shows which bugs changed. */
+export function saveEntry(file: URL, name: string, value: unknown): void {
+  const entries = Object.entries({ ...readJson<object>(file), [name]: value });
+  const lines = entries.map(([key, each]) => `  "${key}": ${JSON.stringify(each)}`);
+  const temporary = new URL(`${file.href}.tmp`);
+  fs.writeFileSync(temporary, `{\n${lines.join(',\n')}\n}\n`);
+  fs.renameSync(temporary, file);
 }

@@ -32,6 +32,12 @@ export function refuse(message: string): never {
   process.exit(2);
 }
 
+/** Prints why a result is wrong, and sets the exit status to 1. */
+export function fail(message: string): void {
+  console.error(message);
+  process.exitCode = 1;
+}
+
 /** Prints an error that prevented a measurement, and sets the exit status that barksim uses for harness errors. */
 export function reportError(error: unknown): void {
   console.error((error as Error).message);

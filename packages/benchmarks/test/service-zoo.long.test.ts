@@ -1,14 +1,20 @@
 import fs from 'node:fs';
+import path from 'node:path';
 import { runSeed, type Scenario } from 'barksim';
 import { describe, expect, it } from 'vitest';
+import { seedsBelow, StoredRuns } from '../../../testing/stored-runs.ts';
 import { IS_NIGHTLY } from '../../../testing/test-kit.ts';
 // oxlint-disable-next-line eslint/no-restricted-imports -- both packages' tests share the same skip logic
 import { needPostgres, needRedis } from '../../servers/test/installed-servers.ts';
+import { THIS_CHECKOUT } from '../src/project-copy.ts';
+import { markdown } from '../src/script.ts';
 import { readBugs, ZOO_DIRECTORY } from '../src/service-zoo/catalog.ts';
-import { countFoundIn100Seeds, PAGE, savedSeedOf, updatedPage } from '../src/service-zoo/results.ts';
 
 const NEEDS = { postgres: needPostgres, redis: needRedis };
+const NO_FAULTS = 'no-faults';
+const MAX_SEEDS = 1_000;
 
+const seeds = new StoredRuns<string>(new URL('../golden/service-seeds.json', import.meta.url));
 const bugs = readBugs();
 const names = [...new Set(bugs.flatMap(({ name, control }) => [name, control]))];
 const files = fs
@@ -18,6 +24,11 @@ const files = fs
 const modules: Record<string, Scenario>[] = await Promise.all(files.map(({ href }) => import(href)));
 const scenarios = modules.flatMap((exported) => Object.values(exported));
 
+function run(wanted: string, seed: string): ReturnType<typeof runSeed> {
+  const scenario = scenarios.find(({ name }) => name === wanted)!;
+  return runSeed(scenario, seed);
+}
+
 describe('the service zoo', () => {
   it('has a scenario for each listed bug and control, and no others', () => {
     expect(scenarios.map(({ name }) => name).toSorted()).toEqual(names.toSorted());
@@ -25,14 +36,6 @@ describe('the service zoo', () => {
 
   it('does not configure faults or timeouts', () => {
     expect(files.filter((file) => /\b(faults|faultsEnd|timeouts)\b/.test(fs.readFileSync(file, 'utf8')))).toEqual([]);
-  });
-
-  // `npm run zoo:services -- --seeds 0 --write` updates the page.
-  it('matches the figures in its docs page and the README', () => {
-    expect(fs.readFileSync(PAGE, 'utf8')).toBe(updatedPage(bugs));
-    const readme = fs.readFileSync(new URL('../../../README.md', import.meta.url), 'utf8');
-    const [, found, planted] = /100 seeds, barksim finds (\d+) of the (\d+)\s+\[bugs/.exec(readme) ?? [];
-    expect([planted, found].map(Number)).toEqual([bugs.length, countFoundIn100Seeds(bugs)]);
   });
 
   // Pre-merge tests run each program once: controls here, and bugs with their saved seeds below.
@@ -44,18 +47,33 @@ describe('the service zoo', () => {
   it.for(passing)('passes %s without faults', async (wanted, context) => {
     const { server } = bugs.find(({ name, control }) => [name, control].includes(wanted))!;
     if (server !== undefined) NEEDS[server](context);
-    const scenario = scenarios.find(({ name }) => name === wanted)!;
-    const { verdict, violations } = await runSeed(scenario, 'no-faults');
+    const { verdict, violations } = await run(wanted, NO_FAULTS);
     expect({ verdict, violations }).toEqual({ verdict: 'pass', violations: [] });
   });
 
-  // If you changed runs on purpose, save a new seed with `npm run zoo:services -- NAME --write`.
-  it.for(bugs)('reproduces $name with its saved seed', async ({ name, properties, server }, context) => {
+  it.for(bugs)('finds $name', async ({ name, control, properties, server, needsNoFault }, context) => {
     if (server !== undefined) NEEDS[server](context);
-    const { violations } = await runSeed(
-      scenarios.find((scenario) => scenario.name === name)!,
-      savedSeedOf(name)!,
-    );
-    expect(violations.filter(({ property }) => properties.includes(property))).not.toEqual([]);
+    await seeds.replay(context, name, {
+      isShownBy: async (seed) => (await run(name, seed)).violations.some(({ property }) => properties.includes(property)),
+      candidates: () => [...(needsNoFault === true ? [NO_FAULTS] : []), ...seedsBelow(MAX_SEEDS)],
+      controlOf: (seed) => run(control, seed),
+    });
+  });
+
+  it('matches the figures in its docs page and the README', async () => {
+    const stored = seeds.read();
+    const found = bugs.filter(({ name }) => stored[name] === NO_FAULTS || Number(stored[name]) < 100).length;
+    const rows = bugs.map(({ name, mistake, source }) => [`\`${name}\``, mistake, source, stored[name] ?? '']);
+    const table = markdown(['bug', 'mistake', 'modeled on', 'seed'], rows).join('\n');
+    const section = `\n\nThe first 100 seeds find ${found} of these ${bugs.length} bugs.\n\n${table}\n\n`;
+    await expectInPage('docs/internals/service-zoo.md', /(?<=<!-- bugs: begin -->).*(?=<!-- bugs: end -->)/s, section);
+    await expectInPage('README.md', /(?<=100 seeds, barksim finds )\d+ of the \d+/, `${found} of the ${bugs.length}`);
   });
 });
+
+async function expectInPage(name: string, part: RegExp, text: string): Promise<void> {
+  const file = path.join(THIS_CHECKOUT, name);
+  const page = fs.readFileSync(file, 'utf8');
+  expect(page).toMatch(part);
+  await expect(page.replace(part, () => text)).toMatchFileSnapshot(file);
+}

@@ -1,5 +1,6 @@
 /** Checks the stories for a sample of the planted mistakes. `npm run zoo:stories` checks and scores all of them. */
-import { spawnSync } from 'node:child_process';
+import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
+import fs from 'node:fs';
 import { Timeline } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { temporaryFolder } from '../../../testing/test-kit.ts';
@@ -27,17 +28,26 @@ describe.each(['Raft', 'BarkFS', 'course'])('%s', (group) => {
   });
 });
 
+/** Returns the first mistake with this prefix whose story, according to the stored lists, does or doesn't show it. */
+function firstMistake(group: string, prefix: string, isShown: boolean): string {
+  const misses = fs.readFileSync(`golden/stories-without-cause/${group.toLowerCase()}.txt`, 'utf8').split('\n');
+  return MISTAKES[group]!.find(({ name }) => name.startsWith(prefix) && misses.includes(name) !== isShown)!.name;
+}
+
+function scoreStories(...names: string[]): SpawnSyncReturns<string> {
+  return spawnSync(process.execPath, ['dist/stories/main.js', ...names], { encoding: 'utf8' });
+}
+
 it('npm run zoo:stories reports whether a story shows the mistake', () => {
-  const args = ['dist/stories/main.js', 'E3', 'file-system/trusts-the-disk'];
-  expect(spawnSync(process.execPath, args, { encoding: 'utf8' })).toMatchObject({
+  expect(scoreStories(firstMistake('Raft', '', true), firstMistake('course', '', false))).toMatchObject({
     status: 0,
-    stdout: expect.stringMatching(/^E3: \d+ lines, (shows|points at) the mistake\nfile-system.* misses the mistake\n$/),
+    stdout: expect.stringMatching(/^\S+: \d+ lines, (shows|points at) the mistake\n.* misses the mistake\n$/),
   });
 });
 
 it("npm run zoo:stories finds wrong events in the protocol zoo's state machines and processes", () => {
-  const args = ['dist/stories/main.js', 'raft/commits-old-terms', 'bank/restart-commits-open-transfers/shrunk'];
-  expect(spawnSync(process.execPath, args, { encoding: 'utf8' })).toMatchObject({
+  const names = [firstMistake('tuning', 'raft/', true), firstMistake('tuning-shrunk', 'bank/', true)];
+  expect(scoreStories(...names)).toMatchObject({
     status: 0,
     stdout: expect.stringMatching(/^(\S+: \d+ lines, (shows|points at) the mistake\n){2}$/),
   });

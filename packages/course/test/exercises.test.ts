@@ -1,36 +1,33 @@
 /** Checks that each exercise's solution passes, and that each wrong solution violates the expected property. */
-import fs from 'node:fs';
-import { runSeed, type Scenario } from '@barksim/sim-core';
+import { runSeed, type RunReport, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { isUpdatingSnapshots, sampled, sized, temporaryFolder } from '../../../testing/test-kit.ts';
+import { seedsBelow, StoredRuns } from '../../../testing/stored-runs.ts';
+import { sampled, sized, temporaryFolder } from '../../../testing/test-kit.ts';
 import { loadAttempt, wrongSolutionsOf } from '../src/attempts.ts';
 import { LADDER, readExerciseFile, skeletonOf, solutionOf } from '../src/index.ts';
 
 /** The number of seeds that `barksim learn` tries. */
 const LEARNER_SEEDS = 1_000;
-/** The first failing seed of each wrong solution. To search again: `npm run test:long -- exercises -u`. */
-const SEEDS_FILE = new URL('golden/failing-seeds.json', import.meta.url);
 
 interface FailingSeed {
   readonly scenario: string;
   readonly seed: number;
 }
 
-const failingSeeds: Record<string, FailingSeed | undefined> = JSON.parse(fs.readFileSync(SEEDS_FILE, 'utf8'));
+const failingSeeds = new StoredRuns<FailingSeed>(new URL('golden/failing-seeds.json', import.meta.url));
 
-function violatedBy(scenario: Scenario, seed: number): string | undefined {
-  return runSeed(scenario, String(seed), { strict: seed === 0 }).violations[0]?.property;
+function run(scenarios: readonly Scenario[], { scenario, seed }: FailingSeed): RunReport {
+  const named = scenarios.find(({ name }) => name === scenario)!;
+  return runSeed(named, String(seed), { strict: seed === 0 });
 }
 
-/** Returns the lowest seed that violates `wanted` (by default, any property) in one of the scenarios. */
-function findFailingSeed(scenarios: readonly Scenario[], count: number, wanted?: string): FailingSeed | undefined {
-  for (let seed = 0; seed < count; seed += 1) {
-    for (const scenario of scenarios) {
-      const property = violatedBy(scenario, seed);
-      if (property !== undefined && property === (wanted ?? property)) return { scenario: scenario.name, seed };
-    }
-  }
-  return undefined;
+/** Pairs each of the first `count` seeds with each scenario. */
+function seedsOf(scenarios: readonly Scenario[], count: number): FailingSeed[] {
+  return seedsBelow(count).flatMap((seed) => scenarios.map(({ name }) => ({ scenario: name, seed: Number(seed) })));
+}
+
+function findFailingSeed(scenarios: readonly Scenario[], count: number): FailingSeed | undefined {
+  return seedsOf(scenarios, count).find((seed) => run(scenarios, seed).verdict === 'violation');
 }
 
 /** Replaces every handler in a solution with a no-op. */
@@ -65,16 +62,13 @@ describe.each(sampled(LADDER, 1))('$name', (exercise) => {
     expect(findFailingSeed(load(skeletonOf(file)), LEARNER_SEEDS)).toBeDefined();
   });
 
-  it.for(wrongSolutionsOf(exercise))('$name violates $violates', ({ name, text, violates }, context) => {
+  it.for(wrongSolutionsOf(exercise))('$name violates $violates', async ({ name, text, violates }, context) => {
     const scenarios = load(text);
-    const key = `${exercise.name}/${name}`;
-    if (isUpdatingSnapshots(context)) {
-      failingSeeds[key] = findFailingSeed(scenarios, LEARNER_SEEDS, violates);
-      fs.writeFileSync(SEEDS_FILE, `${JSON.stringify(failingSeeds, null, 2)}\n`);
-    }
-    const stored = failingSeeds[key];
-    const scenario = scenarios.find((each) => each.name === stored?.scenario);
-    expect(scenario && violatedBy(scenario, stored!.seed), 'run with -u to search for a seed').toBe(violates);
+    await failingSeeds.replay(context, `${exercise.name}/${name}`, {
+      isShownBy: (seed) => run(scenarios, seed).violations[0]?.property === violates,
+      candidates: () => seedsOf(scenarios, LEARNER_SEEDS),
+      controlOf: (seed) => run(load(solutionOf(file)), seed),
+    });
   });
 });
 

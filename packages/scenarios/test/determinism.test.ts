@@ -2,8 +2,7 @@
  * Checks that the same seed always gives the same run. Scenarios run in this process, again through Immer, and
  * once in another process. Strict fingerprints cover all messages and states.
  *
- * `golden/fingerprints.txt` detects unintended behavior changes. After an intended change, update it with
- * `npx vitest run determinism -u`.
+ * `golden/fingerprints.txt` guards refactorings. If you meant to change runs, `npm run rewrite` updates it.
  */
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -11,7 +10,8 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { MILLISECOND, runSeed, SECOND, type RunReport, type Scenario } from '@barksim/sim-core';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { IS_LONG_RUN, IS_NIGHTLY, isUpdatingSnapshots, sized, SLOW } from '../../../testing/test-kit.ts';
+import { seedsBelow } from '../../../testing/stored-runs.ts';
+import { IS_LONG_RUN, sized, SLOW } from '../../../testing/test-kit.ts';
 import { findScenario, scenarios } from '../src/index.ts';
 import { mitScenarios } from './raft/mit/labs/index.ts';
 
@@ -66,15 +66,18 @@ describe(
   },
 );
 
-const numbered = (count: number): string[] => Array.from({ length: count }, (_, seed) => `${seed}`);
-const GOLDEN_SEEDS = ['bark', '8812', ...numbered(48)];
+const GOLDEN_SEEDS = ['bark', '8812', ...seedsBelow(48)];
 
 /** Returns a combined fingerprint hash for `wholeRuns` complete runs and `firstSeconds` one-second runs. */
 function hashOfRuns(scenario: Scenario, wholeRuns: number, firstSeconds: number): string {
-  const fingerprints = [
-    ...GOLDEN_SEEDS.slice(0, wholeRuns).map((seed) => runSeed(scenario, seed).fingerprint),
-    ...numbered(firstSeconds).map((seed) => runSeed(scenario, seed, { untilMicros: SECOND }).fingerprint),
+  const reports = [
+    ...GOLDEN_SEEDS.slice(0, wholeRuns).map((seed) => runSeed(scenario, seed)),
+    ...seedsBelow(firstSeconds).map((seed) => runSeed(scenario, seed, { untilMicros: SECOND })),
   ];
+  // A rewrite accepts any new hash, so the verdicts are checked separately.
+  for (const { seed, violations } of reports)
+    expect(violations[0]?.property, `${scenario.name} fails with seed ${seed}`).toBeUndefined();
+  const fingerprints = reports.map(({ fingerprint }) => fingerprint);
   return createHash('sha256').update(fingerprints.join(' ')).digest('hex').slice(0, 16);
 }
 
@@ -82,21 +85,14 @@ function shortHash(scenario: Scenario): string {
   return scenario.name.endsWith('/swarm') ? hashOfRuns(scenario, 4, 10) : hashOfRuns(scenario, 1, 0);
 }
 
-function longHash(scenario: Scenario): string {
-  if (scenario.name.endsWith('/swarm')) return hashOfRuns(scenario, GOLDEN_SEEDS.length, 100);
-  return hashOfRuns(scenario, scenario.name.startsWith('mit/') ? 2 : 8, 100);
+/** A swarm's line has a second hash, which covers many more runs. */
+function lineOf(scenario: Scenario): string {
+  const longHash = scenario.name.endsWith('/swarm') ? ` ${hashOfRuns(scenario, GOLDEN_SEEDS.length, 100)}` : '';
+  return `${scenario.name} ${shortHash(scenario)}${longHash}\n`;
 }
 
-// Each line has a scenario and two hashes. Only the nightly run compares the second hash of every scenario.
-it('golden fingerprints do not change', { timeout: 0 }, async (context) => {
-  const all = [...scenarios, ...mitScenarios];
-  if (IS_NIGHTLY || isUpdatingSnapshots(context)) {
-    const lines = all.map((scenario) => `${scenario.name} ${shortHash(scenario)} ${longHash(scenario)}\n`);
-    return expect(lines.join('')).toMatchFileSnapshot(GOLDEN);
-  }
+it('golden fingerprints do not change', async () => {
+  if (IS_LONG_RUN) return expect([...scenarios, ...mitScenarios].map(lineOf).join('')).toMatchFileSnapshot(GOLDEN);
   const stored = readFileSync(GOLDEN, 'utf8');
-  for (const scenario of IS_LONG_RUN ? all : scenarios) {
-    const second = IS_LONG_RUN && scenario.name.endsWith('/swarm') ? longHash(scenario) : '';
-    expect(stored).toContain(`${scenario.name} ${shortHash(scenario)} ${second}`);
-  }
+  for (const scenario of scenarios) expect(stored).toContain(`${scenario.name} ${shortHash(scenario)}`);
 });

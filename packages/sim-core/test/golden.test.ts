@@ -2,8 +2,7 @@
  * Compares fingerprints and a trace with stored ones. A seed must give the same run on every machine, on every version
  * of Node, and after every refactoring.
  *
- * If you change behavior on purpose, update the files with `npm run test:long -- golden -u`. Commit them only if you
- * can explain each difference.
+ * If you meant to change runs, `npm run rewrite` updates the files.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';

@@ -16,7 +16,7 @@
  * A failure file name such as `shop.seed-4.json` must use the seed from the latest report. Outside the nightly run, a
  * guide's search starts at the next seed that the guide mentions. Other pages always search from seed 0.
  *
- * To update the output on the pages: BARKSIM_LONG_TESTS=1 npx vitest run guides -u
+ * `npm run rewrite -- guides` updates the output on the pages, but never a verdict. Write that line by hand.
  */
 import { spawn, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
@@ -47,6 +47,10 @@ const FAKE_TERMINAL = fileURLToPath(new URL('fake-terminal.mjs', import.meta.url
 const DRAWN_LINE = /\u001B\[\d+;1H(.*?)\u001B\[K/g;
 const PROMPT = /^\(\d+\) (.*\n)/gm;
 const SEED_OF_FILE = /(?<=failures\/[\w-]+\.seed-)[\w-]+/g;
+/** Matches a seed in a failure file's name, or in the command that repeats a failing run. */
+const FAILING_SEED = new RegExp(`${SEED_OF_FILE.source}|(?<=barksim run [\\w-]+ --seed )\\d+`, 'g');
+/** Matches the parts of barksim's output that say how a command ended. */
+const VERDICT = /^Violated: .*|^VIOLATION|^✗|^Nondeterminism|^barksim:|: violation$| states pass$/gm;
 /**
  * Matches paths to the built-in nodes' sources. The test links barksim, so they point into this repository, whereas a
  * reader's would point into the installed package.
@@ -87,9 +91,9 @@ let lastSeed: string | undefined;
 /** Whether searches on the current page start at seed 0. */
 let searchesFully = true;
 
-/** Updates the failure file names in a block to use the latest failing seed. */
-function withLastSeed(block: string): string {
-  return block.replace(SEED_OF_FILE, (seed) => lastSeed ?? seed);
+/** Makes a piece of a page refer to the latest failing seed. */
+function withLastSeed(text: string): string {
+  return text.replace(FAILING_SEED, (seed) => lastSeed ?? seed);
 }
 
 /** These campaigns only show that a fix works, and their runs are expensive. */
@@ -198,11 +202,16 @@ async function followBlock(block: string, rest: string): Promise<string> {
     const [command] = content.split('\n') as [string];
     const typed = Array.from(content.matchAll(PROMPT), ([, line]) => line).join('');
     const shown = `${command}\n${excerpt((await run(fromNamedSeed(command.slice(2), rest), typed)).output)}`;
-    const isStart = content.endsWith('\n…\n') && shown.startsWith(content.slice(0, -'…\n'.length));
-    return isStart ? block : `\`\`\`console\n${shown}\`\`\``;
+    const start = shown.split('\n').slice(0, content.trimEnd().split('\n').length - 1);
+    return `\`\`\`console\n${content.endsWith('\n…\n') ? [...start, '…\n'].join('\n') : shown}\`\`\``;
   }
   expect(['text', 'shell'], `a block that the test cannot follow:\n${block}`).toContain(language);
   return block;
+}
+
+/** Returns what a rewrite must not change in a block. For the reader's own programs, that's all of their output. */
+function verdictOf(block: string): string {
+  return block.includes('\n$ npx ') ? [...new Set(block.match(VERDICT))].join(', ') : block;
 }
 
 /** These pages assume the buggy shop from the services guide. */
@@ -322,13 +331,20 @@ export function testPages(topic: keyof typeof TOPICS): void {
     const page = path.join(ROOT, name);
     const text = fs.readFileSync(page, 'utf8');
     if (name === DEBUGGING_PAGE) await run(fromNamedSeed('npx barksim fuzz shop --bail', text));
-    const blocks: string[] = [];
+    let followed = '';
+    let position = 0;
     for (const block of text.matchAll(BLOCK)) {
       // The page finds its bug before it adds the Raft kit.
       if (name === GO_PAGE && block[0].startsWith('```go')) await tryGoPage(text);
-      blocks.push(await followBlock(withLastSeed(block[0]), text.slice(block.index)));
+      followed += withLastSeed(text.slice(position, block.index));
+      const written = withLastSeed(block[0]);
+      const shown = await followBlock(written, text.slice(block.index));
+      const changed = `the verdict of \`${written.split('\n')[1]}\` is now "${verdictOf(shown)}"\n${shown}`;
+      expect(verdictOf(shown), changed).toBe(verdictOf(written));
+      followed += shown;
+      position = block.index + block[0].length;
     }
-    const followed = text.replace(BLOCK, () => blocks.shift()!);
+    followed += withLastSeed(text.slice(position));
     // Fingerprints depend on the server's build.
     await expect(
       name === DATABASES_PAGE ? followed.replaceAll(/, fingerprint \w+/g, '') : followed,

@@ -10,7 +10,7 @@ import { describeControl, fuzz, searchSeeds, type FailedSeed, type FuzzResult, t
 import { copyProject, THIS_CHECKOUT, withTemporaryFolder } from '../project-copy.ts';
 import { chooseBugs, readArguments, reportError } from '../script.ts';
 import { readBugs, ZOO_DIRECTORY, type ServiceBug } from './catalog.ts';
-import { describeSearches, describeShares, record } from './results.ts';
+import { describeSearches, describeShares } from './results.ts';
 
 const PG = fileURLToPath(new URL('../../node_modules/pg', import.meta.url));
 
@@ -19,10 +19,8 @@ const options = readArguments('npm run zoo:services -- [NAME...] [options]', {
   repeats: { default: 1, describe: 'number of searches per bug, using consecutive seed ranges' },
   controls: { default: 0, min: 0, describe: 'number of seeds for each correct version' },
   workers: { default: os.availableParallelism(), describe: 'number of threads' },
-  write: { default: false, describe: 'record the seeds that find the bugs, and update docs/internals/service-zoo.md' },
 });
-const allBugs = readBugs();
-const bugs = chooseBugs(options.names, allBugs);
+const bugs = chooseBugs(options.names, readBugs());
 const controls = new Set(bugs.map(({ control }) => control));
 const searchesByBug: Record<string, readonly Search[]> = {};
 
@@ -33,7 +31,6 @@ await withTemporaryFolder(async (project) => {
   if (options.controls > 0) for (const name of controls) await runControl(project, name).catch(reportError);
 });
 if (options.seeds > 0) console.log(`\n${describeShares(Object.values(searchesByBug))}`);
-if (options.write) record(allBugs, searchesByBug);
 
 async function measure(project: string, { name, properties }: ServiceBug): Promise<void> {
   const isBug = ({ property }: FailedSeed): boolean => properties.includes(property);

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { callFromEventLoop } from '@barksim/sim-core';
-import { chooseNames, readArguments } from '../script.ts';
+import { chooseNames, fail, readArguments } from '../script.ts';
 import { MISTAKES, type PlantedRun } from './planted-runs.ts';
 import { scoreOf, type Score } from './score.ts';
 import { explainRun, judge, showsFocus, type Verdict } from './wrong-events.ts';
@@ -14,7 +14,7 @@ Results are only checked against docs/internals/stories.md, or written to it, wh
 const PAGE = new URL('../../../../docs/internals/stories.md', import.meta.url);
 const MAX_MEDIAN_LINES = 25;
 
-const options = readArguments(USAGE, { write: { default: false, describe: 'update the saved results' } });
+const options = readArguments(USAGE, { write: { default: false, describe: 'update the results, for `npm run rewrite`' } });
 const groups = Object.entries(MISTAKES);
 /** Whether a group of bugs is reserved for evaluation. We only print its totals, so nobody tunes barksim on it. */
 const isHeldOut = (group: string): boolean => group.startsWith('held-out');
@@ -24,11 +24,6 @@ const wanted = chooseNames('group or bug', options.names, known);
 
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-stories-'));
 process.on('exit', () => fs.rmSync(folder, { recursive: true }));
-
-function fail(message: string): void {
-  console.error(message);
-  process.exitCode = 1;
-}
 
 function measure(name: string, run: PlantedRun): Verdict {
   const failure = explainRun(run);
@@ -45,7 +40,7 @@ function describeVerdict({ lines, isShown, isInFocus }: Verdict): string {
 function checkOrWrite(file: URL, text: string): void {
   if (options.write) fs.writeFileSync(file, text);
   else if (fs.readFileSync(file, 'utf8') !== text)
-    fail(`${path.basename(file.pathname)} is out of date: if the change is intended, run again with --write`);
+    fail(`${path.basename(file.pathname)} is out of date: if the change is intended, run \`npm run rewrite\``);
 }
 
 function report(group: string, { row, misses, medianLines }: Score): void {
@@ -57,17 +52,23 @@ function report(group: string, { row, misses, medianLines }: Score): void {
   if (oldRow === undefined) fail(`stories.md has no row for ${group}: add the one above`);
   else checkOrWrite(PAGE, page.replace(oldRow, row));
   if (isHeldOut(group)) return;
-  checkOrWrite(new URL(`../../stories-without-cause/${group.toLowerCase()}.txt`, import.meta.url), misses);
+  checkOrWrite(new URL(`../../golden/stories-without-cause/${group.toLowerCase()}.txt`, import.meta.url), misses);
 }
 
 for (const [group, mistakes] of groups) {
   const isWhole = wanted.includes(group.toLowerCase());
   const verdicts = [];
+  let isComplete = isWhole;
   for (const { name, load } of mistakes.filter((mistake) => isWhole || wanted.includes(mistake.name))) {
-    const run = await load(folder);
-    const verdict = run && (await callFromEventLoop(() => measure(name, run)));
-    if (!isHeldOut(group)) console.log(`${name}: ${verdict ? describeVerdict(verdict) : 'no failing seed is known'}`);
-    if (verdict) verdicts.push({ name, ...verdict });
+    try {
+      const run = await load(folder, options.write);
+      const verdict = run && (await callFromEventLoop(() => measure(name, run)));
+      if (!isHeldOut(group)) console.log(`${name}: ${verdict ? describeVerdict(verdict) : 'no failing seed is known'}`);
+      if (verdict) verdicts.push({ name, ...verdict });
+    } catch (error) {
+      fail(`${name}: ${(error as Error).message}`);
+      isComplete = false;
+    }
   }
-  if (isWhole) report(group, scoreOf(group, verdicts));
+  if (isComplete) report(group, scoreOf(group, verdicts));
 }

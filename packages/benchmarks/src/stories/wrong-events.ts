@@ -30,7 +30,7 @@ export interface Verdict {
 export function explainRun({ scenario, seed, options = {}, foundIn }: PlantedRun): Failure {
   const failure = failureOf(scenario, runSeed(scenario, seed, options), options);
   if (failure === undefined)
-    throw new Error(`saved seed ${seed} no longer fails in ${scenario.name}: search for a new one`);
+    throw new Error(`saved seed ${seed} no longer fails in ${scenario.name}: run \`npm run rewrite\``);
   return withStory(scenario, { ...failure, ...(foundIn && { foundIn }) });
 }
 

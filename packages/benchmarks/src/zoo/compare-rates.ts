@@ -5,7 +5,7 @@ import { KNOWN_BUGS_FILE, readJson, type FailingSeeds } from '../saved-results.t
 const TOLERANCE = 1.25;
 const MAX_SHOWN = 10;
 
-/** Returns how many seeds it took to find each bug. Searches count up from 0, so this is the failing seed plus 1. */
+/** Returns how many seeds it took to find each bug when its seed was stored. Searches count up from 0. */
 export function savedRates(): Map<string, number> {
   const saved = readJson<FailingSeeds>(KNOWN_BUGS_FILE);
   return new Map(Object.entries(saved).map(([id, { seed }]) => [id, seed + 1]));

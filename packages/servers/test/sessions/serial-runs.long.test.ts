@@ -1,16 +1,18 @@
 /** Serial runs with the real MySQL and MongoDB, from the finding to the debugger. */
-import fs from 'node:fs';
 import { expect, it, type TestContext } from 'vitest';
 import { targetOfFailure } from '@barksim/debugger';
 import {
   callFromEventLoop,
+  failureOf,
   runSeed,
   SECOND,
   withoutServerRecordings,
   type Failure,
+  type Plan,
   type Scenario,
 } from '@barksim/sim-core';
-import { IS_NIGHTLY, isUpdatingSnapshots, writeProject } from '../../../../testing/test-kit.ts';
+import { StoredRuns } from '../../../../testing/stored-runs.ts';
+import { IS_NIGHTLY, writeProject } from '../../../../testing/test-kit.ts';
 import { needMongo, needMysql } from '../installed-servers.ts';
 import { debug, failureOfSeed, reportFromRecordings, withScenario, writeScenario } from '../run-project.ts';
 
@@ -56,18 +58,30 @@ function writeApp(connect: string, deposit: string): void {
   });
 }
 
-/** Runs the trial's stored plan. The nightly run repeats the search, as does `vitest -u`, which updates the plan. */
+const plans = new StoredRuns<Plan>(new URL('golden/lost-updates.json', import.meta.url));
+
+/** The search waits two minutes for the data to heal, which is costly with a real server. */
+function withShortWait(plan: Plan): Plan {
+  const copy = JSON.parse(JSON.stringify(plan));
+  copy.script.sending.waitMicros = 4 * SECOND;
+  return { ...copy, faultsEndMicros: 12 * SECOND };
+}
+
+/** Runs the trial's stored plan. The nightly run repeats the search. */
 async function loseUpdate(scenario: Scenario, name: string, context: TestContext): Promise<Failure> {
-  const file = new URL(`lost-update.${name.toLowerCase()}.json`, import.meta.url);
-  if (!IS_NIGHTLY && !isUpdatingSnapshots(context)) {
-    const plan = JSON.parse(fs.readFileSync(file, 'utf8'));
-    // The search waits two minutes for the data to heal, which is costly with a real server.
-    plan.script.sending.waitMicros = 4 * SECOND;
-    return failureOfSeed(scenario, 'trial-0', { plan: { ...plan, faultsEndMicros: 12 * SECOND } });
-  }
-  const failure = await failureOfSeed(scenario, 'trial-0');
-  if (isUpdatingSnapshots(context)) fs.writeFileSync(file, JSON.stringify(withoutServerRecordings(failure.plan)));
-  return failure;
+  if (IS_NIGHTLY) return failureOfSeed(scenario, 'trial-0');
+  let failure: Failure | undefined;
+  await plans.replay(context, name, {
+    async isShownBy(plan) {
+      const report = await callFromEventLoop(() => runSeed(scenario, 'trial-0', { plan: withShortWait(plan) }));
+      failure = failureOf(scenario, report);
+      return failure !== undefined;
+    },
+    async *candidates() {
+      yield withoutServerRecordings((await failureOfSeed(scenario, 'trial-0')).plan);
+    },
+  });
+  return JSON.parse(JSON.stringify(failure));
 }
 
 it.for([MYSQL, MONGO])('finds a lost update in $name, and passes its fix', async (kind, context) => {

@@ -1,53 +1,72 @@
-// Regenerates gallery entries: `node update.mjs NAME...`. Writes each entry's failure file, its diagram, and the
-// `<!-- run -->` and `<!-- try -->` sections of its page.
-// Pass `--keep` to reuse the existing failure files.
+// The gallery's step in `npm run rewrite`. It renews each failure file that no longer replays exactly, and updates the
+// entries' diagrams and the `<!-- run -->` and `<!-- try -->` sections of their pages.
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
+import os from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { parseArgs } from 'node:util';
 import { formatMicros } from 'barksim';
 
 const MAIN = fileURLToPath(new URL('main.js', import.meta.resolve('barksim')));
 const PAGES = path.join(import.meta.dirname, '../../docs/gallery');
 const ENTRIES = path.join(import.meta.dirname, 'entries');
-const FAILURES = 'sim/failures';
+const MAX_SEEDS = 2_000;
 
-const { values, positionals } = parseArgs({ options: { keep: { type: 'boolean' } }, allowPositionals: true });
-
-/** Runs a barksim command and returns its output. Exit status 1 means a violation, which is expected here. */
+/** Runs a barksim command and returns its output. Throws after a usage error or a harness error. */
 function barksim(...args) {
   const options = { encoding: 'utf8', maxBuffer: Infinity };
   const { status, stdout, stderr } = spawnSync(process.execPath, [MAIN, ...args], options);
-  const hasVerdict = status === 0 || status === 1;
+  const hasVerdict = [0, 1, 4].includes(status);
   if (!hasVerdict || stdout === '') throw new Error(`barksim ${args.join(' ')} failed:\n${stdout}${stderr}`);
   return stdout;
+}
+
+function resultOf(...args) {
+  return JSON.parse(barksim(...args, '--json'));
 }
 
 function readJson(file) {
   return JSON.parse(fs.readFileSync(file, 'utf8'));
 }
 
-/** Fuzzes until a seed fails and returns the path to the failure file. */
-function findFailure(...args) {
-  const output = barksim('fuzz', ...args, '--bail', '--no-shrink', '--workers', '1');
-  if (!fs.existsSync(FAILURES)) throw new Error(`found no failing seed:\n${output}`);
-  return path.join(FAILURES, fs.readdirSync(FAILURES)[0]);
+/** Fuzzes until a seed violates `property`, or any property for a new entry. Returns the failure file. */
+function findFailure(id, property, folder) {
+  console.log(`searching for ${id}`);
+  for (let first = 0; first < MAX_SEEDS; ) {
+    const options = ['--bail', '--no-shrink', '--workers=1', `--out=${path.join(folder, String(first))}`];
+    const { failures } = resultOf('fuzz', id, `--seeds=${first}..${MAX_SEEDS}`, ...options);
+    const found = failures.find((failure) => failure.property === (property ?? failure.property));
+    if (found !== undefined) return found.file;
+    first = Number(failures[0]?.seed) + 1;
+  }
+  throw new Error('not found again. To give up, remove the entry and its page');
 }
 
-function saveDefect(id) {
+/** Throws unless the entry's run fails with the bug, and passes without it. */
+function checkEntry(id) {
+  const [{ isGood, text }] = resultOf('gallery', id, '--check').entries;
+  if (!isGood) throw new Error(text);
+}
+
+/** Returns a defect's failure file, after renewing it if necessary. */
+function renewDefect(id, folder) {
   const file = path.resolve('failure.json');
-  if (values.keep) return file;
-  const found = findFailure(id, '--seeds', '1000');
-  const small = JSON.parse(barksim('shrink', found, '--json')).file;
-  fs.writeFileSync(file, `${JSON.stringify({ ...readJson(small), lastEvents: [] }, undefined, 2)}\n`);
+  const old = fs.existsSync(file) ? readJson(file) : undefined;
+  const shrink = (large) => resultOf('shrink', large, `--out=${folder}`).file;
+  if (old === undefined || resultOf('replay', file, `--out=${folder}`).outcome !== 'reproduced') {
+    const small = (old && shrink(file)) ?? shrink(findFailure(id, old?.violation.property, folder));
+    fs.writeFileSync(file, `${JSON.stringify({ ...readJson(small), lastEvents: [] }, undefined, 2)}\n`);
+  }
+  checkEntry(id);
   return file;
 }
 
-function saveIncident(id) {
+/** Returns an incident's failure file. Its faults are scripted, so there is nothing to search for. */
+function runIncident(id, folder) {
+  checkEntry(id);
   const [, bug] = /--bug (\S+)/.exec(barksim('gallery', id));
-  barksim('run', `incident/${id}`, '--bug', bug, '--out', FAILURES);
-  return path.join(FAILURES, fs.readdirSync(FAILURES)[0]);
+  barksim('run', `incident/${id}`, `--bug=${bug}`, `--out=${folder}`);
+  return path.join(folder, fs.readdirSync(folder)[0]);
 }
 
 function replacePart(file, name, text) {
@@ -115,16 +134,16 @@ step through the failing run.
 [Scenario source](../../../packages/scenarios/src/incidents/${id}.ts) · [All entries](../README.md)`;
 }
 
-for (const id of positionals) {
+for (const { id } of resultOf('gallery').entries) {
   const isDefect = fs.existsSync(path.join(ENTRIES, id));
   const pages = path.join(PAGES, isDefect ? 'defects' : 'incidents');
   // File paths in stories are relative to the working directory.
   process.chdir(isDefect ? path.join(ENTRIES, id) : import.meta.dirname);
-  fs.rmSync('sim', { recursive: true, force: true });
+  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-gallery-'));
   try {
-    const file = isDefect ? saveDefect(id) : saveIncident(id);
+    const file = isDefect ? renewDefect(id, folder) : runIncident(id, folder);
     const failure = readJson(file);
-    console.log(`${id}, seed ${failure.seed}, ${failure.events} events\n${describeStory(failure)}\n`);
+    console.log(`${id}, seed ${failure.seed}, ${failure.events} events`);
     fs.writeFileSync(path.join(pages, 'pictures', `${id}.svg`), barksim('view', file, '--format', 'svg'));
     replacePart(path.join(pages, `${id}.md`), 'run', describeRun(id, failure));
     replacePart(path.join(pages, `${id}.md`), 'try', (isDefect ? describeDefect : describeIncident)(id, failure));
@@ -132,6 +151,6 @@ for (const id of positionals) {
     console.error(`${id}: ${error.message}`);
     process.exitCode = 1;
   } finally {
-    fs.rmSync('sim', { recursive: true, force: true });
+    fs.rmSync(folder, { recursive: true });
   }
 }

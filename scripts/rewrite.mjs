@@ -1,0 +1,117 @@
+// @ts-check
+/**
+ * `npm run rewrite`: updates every committed file that depends on a run (CONTRIBUTING.md, Stored runs). Exits with 1 if
+ * a verdict has changed, 2 for bad input, 3 if it can't start, and 130 after a signal.
+ */
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { scratchFile, WORKSPACE_ROOT as root } from './bootstrap/workspace.mjs';
+import { runTree } from './nightly/process-tree.mjs';
+import { formatTime } from './nightly/schedule.mjs';
+import { nodeBinary } from './node-versions/node-binary.mjs';
+import { Progress } from './rewrite/progress.mjs';
+import { runSteps } from './rewrite/schedule.mjs';
+import { STEPS } from './rewrite/steps.mjs';
+
+/** @import { Step } from './rewrite/steps.mjs' */
+
+/** `.ci/run` checks the stored runs on this version. */
+const NODE_MAJOR = 24;
+const STATUS_INTERVAL_MILLIS = 30_000;
+const USAGE = `Usage: npm run rewrite -- [STEP ...]
+
+${STEPS.map(({ name, updates }) => `  ${name.padEnd(14)}${updates}`).join('\n')}`;
+
+/** @type {(status: number, message: string) => never} */
+function exit(status, message) {
+  (status === 0 ? console.log : console.error)(message);
+  process.exit(status);
+}
+
+async function createEnvironment() {
+  if (process.platform !== 'linux') exit(3, 'A rewrite needs Linux, because some stored runs use real servers.');
+  const { file, problem } = await nodeBinary(root, NODE_MAJOR);
+  if (problem !== undefined) exit(3, problem);
+  return {
+    ...process.env,
+    PATH: [path.dirname(file), process.env['PATH']].join(path.delimiter),
+    NODE_ENV: 'test',
+    BARKSIM_IS_BUILT: '1',
+    BARKSIM_LONG_TESTS: '1',
+    BARKSIM_SKIP_NOTHING: '1',
+  };
+}
+
+/** @param {string} file */
+function linesOf(file) {
+  return fs.readFileSync(file, 'utf8').match(/.+/g) ?? [];
+}
+
+/**
+ * Runs a step and shows its progress. If it fails, returns the lines that say why.
+ *
+ * @param {Step} step
+ * @param {NodeJS.ProcessEnv} env
+ * @param {AbortSignal} signal
+ */
+async function runStep({ name, updates, line }, env, signal) {
+  const say = (/** @type {string} */ text) =>
+    console.log(`${formatTime(performance.now()).padStart(6)}  ${name}: ${text}`);
+  const logFile = scratchFile(root, `rewrite/${name}.log`);
+  const problemFile = scratchFile(root, `rewrite/${name}.problems`);
+  fs.mkdirSync(path.dirname(logFile), { recursive: true });
+  for (const file of [logFile, problemFile]) fs.writeFileSync(file, '');
+
+  say(`updating ${updates}`);
+  const timer = setInterval(() => say(linesOf(logFile).at(-1) ?? 'running'), STATUS_INTERVAL_MILLIS);
+  const options = { cwd: root, env: { ...env, PROBLEMS: problemFile }, logFile, signal };
+  const status = await runTree(`exec 2>"$PROBLEMS"; ${line}`, options);
+  clearInterval(timer);
+
+  const problems = linesOf(problemFile);
+  problems.forEach(say);
+  if (status !== undefined) say(status === 0 ? 'done' : 'FAILED');
+  if (status === 0) return undefined;
+  return [`${name} (details in ${path.relative(root, logFile)})`, ...problems.map((text) => `  ${text}`)];
+}
+
+/** @param {readonly string[]} names the steps to run. Without any, runs all that aren't complete yet */
+async function rewrite(names) {
+  const env = await createEnvironment();
+  const interruption = new AbortController();
+  const { signal } = interruption;
+  for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(name, () => interruption.abort());
+
+  const progress = names.length === 0 ? new Progress(root) : undefined;
+  const complete = STEPS.map(({ name }) => name).filter((name) => progress?.has(name));
+  if (complete.length > 0) console.log(`Resuming. Already done: ${complete.join(', ')}.`);
+  const steps = STEPS.filter(({ name }) => (names.length === 0 ? !complete.includes(name) : names.includes(name)));
+
+  /** @type {string[]} */
+  const failures = [];
+  await runSteps(steps, {
+    lanes: os.availableParallelism(),
+    signal,
+    async run(step) {
+      const problems = await runStep(step, env, signal);
+      failures.push(...(problems ?? []));
+      return problems === undefined;
+    },
+    onComplete: ({ name }) => progress?.add(name),
+  });
+
+  if (signal.aborted) exit(130, '\nInterrupted. What was found is saved, and the same command continues from there.');
+  if (failures.length > 0) {
+    const advice = 'Fix these, or give up on a rare run (CONTRIBUTING.md, Stored runs). Then run this command again.';
+    exit(1, `\nNot updated:\n\n${failures.join('\n')}\n\n${advice}`);
+  }
+  progress?.clear();
+  console.log("\nNo verdict has changed. Read `git diff`, and where a page's output changed, the text around it.");
+}
+
+const names = process.argv.slice(2);
+if (names.includes('--help')) exit(0, USAGE);
+const unknown = names.find((name) => !STEPS.some((step) => step.name === name));
+if (unknown !== undefined) exit(2, `Unknown step "${unknown}".\n${USAGE}`);
+await rewrite(names);
