@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * `npm run test:applications`: runs the cases in `testing/applications/` against the barksim tarball. The README there
+ * `npm run test:applications`: runs the cases in `applications/` against the barksim tarball. The README there
  * lists the options. Exits with 1 if a case fails, 2 for bad input, and 3 if the setup fails.
  */
 import path from 'node:path';

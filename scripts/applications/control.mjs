@@ -4,11 +4,11 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
-import { hostsOf } from '../../testing/applications/case.mjs';
+import { hostsOf } from '../../applications/case.mjs';
 import { WORK } from './folders.mjs';
 
 /** @import { ChildProcess } from 'node:child_process' */
-/** @import { Case, Program } from '../../testing/applications/case.mjs' */
+/** @import { Case, Program } from '../../applications/case.mjs' */
 
 const TIMEOUT_MILLIS = 120_000;
 const SHOWN_CHARACTERS = 1_500;

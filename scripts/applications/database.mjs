@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
-import { DATABASE_PORT, databaseOf } from '../../testing/applications/case.mjs';
+import { DATABASE_PORT, databaseOf } from '../../applications/case.mjs';
 // oxlint-disable eslint/no-restricted-imports -- the control must find the same servers as barksim
 import { MONGO } from '../../packages/servers/dist/mongo/launch.js';
 import { MYSQL } from '../../packages/servers/dist/mysql/launch.js';
@@ -16,7 +16,7 @@ import { REDIS } from '../../packages/servers/dist/redis/launch.js';
 // oxlint-enable eslint/no-restricted-imports
 import { APPLICATIONS, run } from './folders.mjs';
 
-/** @import { Case } from '../../testing/applications/case.mjs' */
+/** @import { Case } from '../../applications/case.mjs' */
 
 const LOOPBACK = '127.0.0.1';
 const READY = /ready to accept connections|ready for connections|waiting for connections/i;

@@ -1,15 +1,15 @@
 // @ts-check
-/** Installs the cases' dependencies, and prepares a folder for each case in `testing/applications/work`. */
+/** Installs the cases' dependencies, and prepares a folder for each case in `applications/work`. */
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { DATABASE_PORT, databaseOf, hostsOf } from '../../testing/applications/case.mjs';
+import { DATABASE_PORT, databaseOf, hostsOf } from '../../applications/case.mjs';
 import { runChild } from '../bootstrap/child.mjs';
 import { WORKSPACE_ROOT } from '../bootstrap/workspace.mjs';
 
-/** @import { Case } from '../../testing/applications/case.mjs' */
+/** @import { Case } from '../../applications/case.mjs' */
 
-export const APPLICATIONS = path.join(WORKSPACE_ROOT, 'testing', 'applications');
+export const APPLICATIONS = path.join(WORKSPACE_ROOT, 'applications');
 export const WORK = path.join(APPLICATIONS, 'work');
 const LOCK_FILE = path.join(APPLICATIONS, 'package-lock.json');
 const PATH = [path.join(APPLICATIONS, 'node_modules', '.bin'), process.env['PATH']].join(path.delimiter);

@@ -2,14 +2,14 @@
 /** Collects the cases and generates the page that lists them. The page omits results, which would go stale. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { databaseOf } from '../../testing/applications/case.mjs';
-import { DATABASE_CLIENTS } from '../../testing/applications/databases.mjs';
-import { PUBLISHED } from '../../testing/applications/published.mjs';
-import { STACKS } from '../../testing/applications/stacks.mjs';
+import { databaseOf } from '../../applications/case.mjs';
+import { DATABASE_CLIENTS } from '../../applications/databases.mjs';
+import { PUBLISHED } from '../../applications/published.mjs';
+import { STACKS } from '../../applications/stacks.mjs';
 import { WORKSPACE_ROOT } from '../bootstrap/workspace.mjs';
 import { APPLICATIONS } from './folders.mjs';
 
-/** @import { Case } from '../../testing/applications/case.mjs' */
+/** @import { Case } from '../../applications/case.mjs' */
 
 export const CASES = [...PUBLISHED, ...STACKS, ...DATABASE_CLIENTS];
 export const PAGE_FILE = path.join(WORKSPACE_ROOT, 'docs', 'reference', 'applications.md');
@@ -18,7 +18,7 @@ const SERVER_NAMES = { postgres: 'PostgreSQL', mysql: 'MariaDB or MySQL', mongo:
 const INTRODUCTION = `# Applications that run in the simulation
 
 Use this page to see whether we test a package of yours with [\`nodeProcess\`](../guides/node-services.md). It's
-generated from [our test cases](../../testing/applications/README.md). \`npm run test:applications -- NAME\` runs one
+generated from [our test cases](../../applications/README.md). \`npm run test:applications -- NAME\` runs one
 case and prints how long a seed takes on your machine. \`npm run nightly\` runs them with new seeds.
 
 Each case is an unmodified service, plus a client that calls it about once a second for 10 virtual seconds. It runs on

@@ -5,7 +5,7 @@ import { runControl } from './control.mjs';
 import { nameServer, withDatabase } from './database.mjs';
 import { prepareCase } from './folders.mjs';
 
-/** @import { Case } from '../../testing/applications/case.mjs' */
+/** @import { Case } from '../../applications/case.mjs' */
 
 const TIMEOUT_MILLIS_PER_SEED = 30_000;
 /** How many extra runs `measure.mjs` makes on top of the seeds. */

@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { databaseOf } from '../../testing/applications/case.mjs';
+import { databaseOf } from '../../applications/case.mjs';
 import { CASES } from '../applications/page.mjs';
 import { WORKSPACE_ROOT } from '../bootstrap/workspace.mjs';
 import { COMBINATIONS } from '../user-projects/tools.mjs';
@@ -75,7 +75,7 @@ const APPLICATIONS = {
 };
 const RAFTS = {
   name: 'two Raft packages',
-  line: 'cd testing/applications/rafts && rm -rf node_modules && npm install --ignore-scripts --no-package-lock',
+  line: 'cd applications/rafts && rm -rf node_modules && npm install --ignore-scripts --no-package-lock',
 };
 const ASYNC_RAFT = {
   name: 'a project with the async Raft',
@@ -204,7 +204,7 @@ export function jobsOf(seed) {
           line: `npm run -s test:applications -- ${each.name} --tarball barksim.tgz --seeds ${seeds(40)}`,
           needs: [...needsOfServer(databaseOf(each)?.kind), TARBALL, APPLICATIONS],
         }));
-        const rafts = { name: 'rafts', line: 'cd testing/applications/rafts && npm test', needs: [TARBALL, RAFTS] };
+        const rafts = { name: 'rafts', line: 'cd applications/rafts && npm test', needs: [TARBALL, RAFTS] };
         return rotated([...cases, rafts], seed);
       },
     },

@@ -1,4 +1,4 @@
-/** Installs each app in `testing/applications/repositories`, then runs `init`, `record` and `init` again. */
+/** Installs each app in `applications/repositories`, then runs `init`, `record` and `init` again. */
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
@@ -14,7 +14,7 @@ import { isAtLeast } from '../../src/repository/versions.ts';
 import { runInit, runRecord, runScenario, withScenario } from '../support/commands.ts';
 import { at, read } from '../support/project-folder.ts';
 
-const APPS = fileURLToPath(new URL('../../../../testing/applications/repositories', import.meta.url));
+const APPS = fileURLToPath(new URL('../../../../applications/repositories', import.meta.url));
 
 beforeEach((context) => {
   needPostgres(context);
