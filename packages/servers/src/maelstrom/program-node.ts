@@ -11,7 +11,7 @@ import { formatJson, parseObject } from '../linux/json-lines.ts';
 import { checkAssertion } from '../linux/sdk-assertions.ts';
 import { NO_PORT, STANDARD_STREAMS, type ServerPlace, type ServerSetup } from '../supervised/launch.ts';
 import { lazySetup } from '../relay/real-server.ts';
-import { EVENTS_PER_BOOT } from '../relay/relay.ts';
+import { EVENTS_PER_BOOT } from '../relay/relayed-server.ts';
 import { withDiskFaults } from '../supervised/server-disk.ts';
 import { quoteLines, unstartable } from '../supervised/server-error.ts';
 import { ServerLink } from '../supervised/server-link.ts';
