@@ -56,7 +56,7 @@ describe('an exchange that never ends', () => {
     const world = timeline.worldAt(timeline.totalEvents);
     world.runUntil(SECOND);
     world.finish();
-    expect(world.firstViolation?.seen).toBe(run(scenario).violations[0]!.seen);
+    expect(world.results.findings.firstViolation?.seen).toBe(run(scenario).violations[0]!.seen);
   });
 
   it('is a warning if the profiling run may have used different settings', () => {

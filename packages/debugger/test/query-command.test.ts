@@ -11,7 +11,7 @@ function ask(databases: Readonly<Record<string, string>>, text: string): unknown
     const inspector = { isQuery, query: (_state: unknown, asked: string) => [`${name}: ${asked}`] };
     return { name, isUp: true, nodeKind: { inspector } };
   });
-  const context = { cursor: { world: { nodes, secrets: { mask: String } } } } as unknown as CommandContext;
+  const context = { cursor: { world: { nodes, results: { secrets: { mask: String } } } } } as unknown as CommandContext;
   return query.run(context, text.split(' '), `query ${text}`);
 }
 

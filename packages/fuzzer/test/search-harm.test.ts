@@ -161,7 +161,7 @@ it('a run can be stepped through even if a check crashes in the event that break
     checks: [always('rule', () => false), typo],
   });
   const plan = { settings: null, faults: [{ kind: 'crash', nodes: [1], at: 0 }] } as const;
-  expect(new Timeline(scenario, '0', { plan }).worldAt(1).firstViolation?.property).toBe('rule');
+  expect(new Timeline(scenario, '0', { plan }).worldAt(1).results.findings.firstViolation?.property).toBe('rule');
 });
 
 /** The rule only breaks if the first 11 rolls match seed 0's. Harm also requires the last roll to differ. */

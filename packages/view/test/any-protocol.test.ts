@@ -117,7 +117,7 @@ it('masks a changed field with a sensitive name', () => {
   });
   const model = new RunModel(new Timeline(defineScenario({ name: 'keeper', nodes: { keeper }, faults: [] }), SEED));
   const world = model.timeline.worldAt(1);
-  const { changes } = detailsOf(model, describeNodes(model, world, 'keeper'), world.secrets.mask);
+  const { changes } = detailsOf(model, describeNodes(model, world, 'keeper'), world.results.secrets.mask);
   expect(changes).toEqual([{ path: 'password', before: "'********'", after: "'********'" }]);
 });
 

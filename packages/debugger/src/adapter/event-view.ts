@@ -59,7 +59,8 @@ export class EventView {
     const { header, change } = this.#cursor.timeline.eventAt(event);
     const scope = (name: string, variablesReference: number, expensive = false): DebugProtocol.Scope[] =>
       variablesReference === 0 ? [] : [{ name, variablesReference, expensive }];
-    const listChanges = change && (() => describeChange(change, this.#cursor.world.secrets.mask).map(toVariable));
+    const listChanges =
+      change && (() => describeChange(change, this.#cursor.world.results.secrets.mask).map(toVariable));
     return [
       ...scope('Call', call === undefined ? 0 : addCall(this.#variables, call)),
       ...scope('Console', addConsole(this.#variables, activity, event, header.node)),
@@ -92,7 +93,7 @@ export class EventView {
     return reference;
   }
 
-  #addStateIn({ nodes, secrets }: World, name: string): number {
+  #addStateIn({ nodes, results: { secrets } }: World, name: string): number {
     const state = secrets.mask(shownState(nodes.find((node) => node.name === name)!));
     return this.#variables.addValue(state, { node: name, path: [] });
   }

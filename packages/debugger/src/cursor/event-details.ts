@@ -73,8 +73,11 @@ export function describeNodes({ nodes }: RunModel, world: World, nodeName: strin
     nodes: world.nodes.map(({ name, isUp, state }) =>
       isUp ? (nodes.narratorOf(name).node?.(state, nodes.names) ?? '') : 'down',
     ),
-    disk: node === undefined ? [] : describeDisk(node, { palette: PLAIN, width: DISK_WIDTH, mask: world.secrets.mask }),
-    ...(node?.isUp === true && { state: toPlainJson(world.secrets.mask(shownState(node))) }),
+    disk:
+      node === undefined
+        ? []
+        : describeDisk(node, { palette: PLAIN, width: DISK_WIDTH, mask: world.results.secrets.mask }),
+    ...(node?.isUp === true && { state: toPlainJson(world.results.secrets.mask(shownState(node))) }),
   };
 }
 
@@ -83,7 +86,7 @@ export function listExposed({ world, timeline }: Pick<DebugCursor, 'world' | 'ti
   const tester = timeline.scenario.extension?.work?.node;
   return world.nodes.flatMap((node) => {
     const { exposed = {} } = (node.isUp ? (shownState(node) ?? {}) : {}) as { readonly exposed?: object };
-    const values = toPlainJson(world.secrets.mask(exposed)) as object;
+    const values = toPlainJson(world.results.secrets.mask(exposed)) as object;
     // The test process's `progress` value is internal to barksim.
     return Object.entries(values)
       .filter(([name]) => !(node.name === tester && name === 'progress'))

@@ -29,7 +29,9 @@ export function recordHandlers(scenario: Scenario, tracker: StopTracker, data: T
   // Finding all of a process's credentials requires tracing. Run to the end, because a later event might reveal one.
   const hasProcesses = nodeKindsOf(scenario).some(({ canCheckpoint }) => !canCheckpoint);
   const world = source.create(hasProcesses ? { trace() {}, activity: { wantsOrigin: () => false } } : {});
-  const recorders = new Map([...tracedEvents].map((event) => [event, new EventRecorder(tracker, world.secrets)]));
+  const recorders = new Map(
+    [...tracedEvents].map((event) => [event, new EventRecorder(tracker, world.results.secrets)]),
+  );
   tracker.listener = {
     world,
     onStop: (call, line) => recorders.get(world.eventCount)?.addStop(call, line),
@@ -48,7 +50,7 @@ export function recordHandlers(scenario: Scenario, tracker: StopTracker, data: T
     learnSecretsOfNode(world);
     world.dispose();
   }
-  const isSameRun = world.findings.violations.some(
+  const isSameRun = world.results.findings.violations.some(
     ({ eventIndex, atMicros }) => eventIndex === violation.eventIndex && atMicros === violation.atMicros,
   );
   return isSameRun
@@ -58,11 +60,11 @@ export function recordHandlers(scenario: Scenario, tracker: StopTracker, data: T
 
 class EventRecorder {
   readonly #statements: StopTracker['statements'];
-  readonly #secrets: World['secrets'];
+  readonly #secrets: World['results']['secrets'];
   readonly #visits = new Map<string, Visit>();
   #steps = 0;
 
-  constructor({ statements }: StopTracker, secrets: World['secrets']) {
+  constructor({ statements }: StopTracker, secrets: World['results']['secrets']) {
     this.#statements = statements;
     this.#secrets = secrets;
   }

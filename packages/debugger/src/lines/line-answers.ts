@@ -170,8 +170,8 @@ export class LineAnswers {
       const text = logMessage.replace(INTERPOLATION, (_all, expression: string) => {
         try {
           const value = this.#evaluate(pause, frame, expression);
-          if (typeof value !== 'string') return textOf(value, maskFor(pause.world.secrets, expression));
-          return maskAt(pause.world.secrets.mask, [lastNameIn(expression)], value) as string;
+          if (typeof value !== 'string') return textOf(value, maskFor(pause.world.results.secrets, expression));
+          return maskAt(pause.world.results.secrets.mask, [lastNameIn(expression)], value) as string;
         } catch (error) {
           if (!(error instanceof LineError)) throw error;
           return `<${error.message}>`;
@@ -226,8 +226,8 @@ export class LineAnswers {
     for (const at of path) parts = partsOf(parts[at]?.[1], pause.inspector);
     learnSecretsOfFrame(pause, frame.depth);
     return parts.map(([name, value], at) => ({
-      name: pause.world.secrets.mask(name),
-      ...this.#describe(value, { frame, root, path: [...path, at] }, maskFor(pause.world.secrets, name)),
+      name: pause.world.results.secrets.mask(name),
+      ...this.#describe(value, { frame, root, path: [...path, at] }, maskFor(pause.world.results.secrets, name)),
     }));
   }
 
@@ -235,7 +235,7 @@ export class LineAnswers {
     const pause: Pause = yield frame.stop;
     const value = this.#evaluate(pause, frame, expression);
     learnSecretsOfFrame(pause, frame.depth);
-    const mask = maskFor(pause.world.secrets, expression);
+    const mask = maskFor(pause.world.results.secrets, expression);
     return {
       ...this.#describe(value, { frame, root: { expression }, path: [] }, mask),
       details: detailsOf(value, mask),

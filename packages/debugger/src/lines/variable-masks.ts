@@ -4,7 +4,7 @@ import type { Pause } from './pause.ts';
 import { textOf, type MaskText } from './values.ts';
 
 /** Registers any credentials in the current node's state. */
-export function learnSecretsOfNode({ nodes, queue, secrets }: World): void {
+export function learnSecretsOfNode({ nodes, queue, results: { secrets } }: World): void {
   const node = nodes[queue.node];
   if (node?.state !== undefined) secrets.mask(shownState(node));
 }
@@ -13,11 +13,11 @@ export function learnSecretsOfNode({ nodes, queue, secrets }: World): void {
 export function learnSecretsOfFrame(pause: Pause, depth: number): void {
   learnSecretsOfNode(pause.world);
   for (const variables of pause.scopes(depth).values())
-    for (const [name, value] of variables) textOf(value, maskFor(pause.world.secrets, name));
+    for (const [name, value] of variables) textOf(value, maskFor(pause.world.results.secrets, name));
 }
 
 /** Returns a function that masks a variable's or expression's value. It works on strings, so no getters run. */
-export function maskFor(secrets: World['secrets'], code: string): MaskText {
+export function maskFor(secrets: World['results']['secrets'], code: string): MaskText {
   const prefix = `${lastNameIn(code)} = `;
   return (text) => {
     secrets.texts?.search(prefix + text);

@@ -126,7 +126,10 @@ export class ActivityCollector implements ActivityListener {
   }
 }
 
-function listHoldings({ nodes, view, secrets }: World, { atMicros }: ReportedViolation): RunActivity['holdings'] {
+function listHoldings(
+  { nodes, view, results: { secrets } }: World,
+  { atMicros }: ReportedViolation,
+): RunActivity['holdings'] {
   const stateOf = (id: number): unknown => (view.isUp(id) ? view.stateOf(id) : undefined);
   const entries = nodes.flatMap(({ id, name, isUp, nodeKind: { inspector } }) => {
     // Use the violation's time, because a check at the end of the run happens after the last event.

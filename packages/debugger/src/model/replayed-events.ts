@@ -112,7 +112,7 @@ function loadEnding(timeline: Timeline, index: number): Ending {
 export function endingOf(world: World): Ending {
   const isUp = world.nodes.map((node) => node.isUp);
   const faults = faultStatuses(world);
-  return { states: statesOf(world), isUp, faults, mask: world.secrets.mask };
+  return { states: statesOf(world), isUp, faults, mask: world.results.secrets.mask };
 }
 
 /** Snapshots every node's state. Nodes that don't support checkpoints mutate their state, so it has to be copied. */

@@ -88,7 +88,7 @@ describe('every BarkFS scenario', () => {
         world.finish();
       }
       expect(second.fingerprint.toString()).toBe(first.fingerprint.toString());
-      expect(second.firstViolation).toEqual(first.firstViolation);
+      expect(second.results.findings.firstViolation).toEqual(first.results.findings.firstViolation);
       expect(second.observer!.save()).toEqual(first.observer!.save());
     }
   });

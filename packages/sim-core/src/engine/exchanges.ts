@@ -253,7 +253,8 @@ export class ExchangeWatch {
   }
 
   #report(exchange: Exchange, extent: string, isWarning: boolean): void {
-    const { view, findings, eventCount, nowMicros } = this.#world;
+    const { view, eventCount, nowMicros } = this.#world;
+    const { findings } = this.#world.results;
     const { origin } = exchange;
     const routes = findCycles(exchange);
     const nodes = [...new Set(routes.map(({ from }) => from))].sort((left, right) => left - right);
@@ -270,7 +271,7 @@ export class ExchangeWatch {
     const finding: RuleFinding = { rule: RULE, subject, expected: EXPECTED, seen, isWarning };
     const details = { title: findings.titleOf(finding), ...(origin > 0 && { evidence: origin }) };
     // Stop here, because the rest of the run would be slow and reveal nothing new.
-    if (findings.wouldFail(finding)) this.#world.violation(RULE, EXPECTED, seen, nodes, details);
+    if (findings.wouldFail(finding)) this.#world.results.findings.violation(RULE, EXPECTED, seen, nodes, details);
     else findings.add(finding, nodes[0], { eventIndex: eventCount, atMicros: nowMicros });
   }
 }

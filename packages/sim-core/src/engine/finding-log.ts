@@ -1,5 +1,7 @@
 /** Records the first occurrence of each finding in a run and decides which findings fail the run. */
+import type { Fingerprint } from '../fingerprint/fingerprint.ts';
 import type { NodeId } from '../values/ids.ts';
+import type { Micros } from '../values/time.ts';
 import {
   coversTitle,
   rankOf,
@@ -12,10 +14,21 @@ import {
   type Severities,
 } from '../properties/findings.ts';
 import { IGNORED, type BrokenRule, type Harm, type Harms } from '../properties/harm.ts';
-import type { Violation } from '../properties/observer.ts';
+import type { Violation, ViolationEvents } from '../properties/observer.ts';
+import type { Tally } from '../properties/tested.ts';
+import type { Secrets } from '../trace/secrets.ts';
+import type { Tracer } from '../trace/tracer.ts';
 import type { EventPosition } from '../trace/trace-line.ts';
 import type { WorldSpec } from './world-spec.ts';
-import type { World } from './world.ts';
+
+/** The parts of `World` that say where in the run a finding occurred. */
+export interface RunProgress {
+  readonly eventCount: number;
+  readonly nowMicros: Micros;
+  readonly queue: { readonly node: NodeId };
+  readonly fingerprint: Fingerprint;
+  readonly tracer: Tracer | null;
+}
 
 export interface FindingOptions extends FindingPolicy {
   /** The title of the finding to list first, if the run has several. */
@@ -26,6 +39,10 @@ export interface FindingOptions extends FindingPolicy {
 }
 
 export class FindingLog {
+  /** The violation that stopped the run, if any. See `violations` for the full list. */
+  firstViolation: Violation | null = null;
+  /** The properties that couldn't be checked, each with the reason. */
+  readonly inconclusive: string[] = [];
   /** Warnings, and findings that the scenario's `accept` option allows, by title. */
   readonly remarks = new Map<string, Remark>();
   /** The internal invariant violations that were recorded but didn't fail the run, because `onlyHarm` is set. */
@@ -34,7 +51,9 @@ export class FindingLog {
   readonly #failing = new Map<string, { readonly violation: Violation; readonly error: unknown }>();
   /** The fingerprints saved by `markEvent`, by event index. */
   readonly #fingerprints = new Map<number, string>();
-  readonly #world: World;
+  readonly #run: RunProgress;
+  readonly #secrets: Secrets;
+  readonly #tally: Tally;
   readonly #options: FindingOptions;
   readonly #harms: Harms;
   readonly #onlyHarm: WorldSpec['onlyHarm'];
@@ -42,11 +61,14 @@ export class FindingLog {
   readonly #lastIgnored = new Map<string, string>();
 
   constructor(
-    world: World,
+    run: RunProgress,
+    { secrets, tally }: { readonly secrets: Secrets; readonly tally: Tally },
     { harms = {}, onlyHarm }: Pick<WorldSpec, 'harms' | 'onlyHarm'>,
     options: FindingOptions = {},
   ) {
-    this.#world = world;
+    this.#run = run;
+    this.#secrets = secrets;
+    this.#tally = tally;
     this.#options = options;
     this.#harms = harms;
     this.#onlyHarm = onlyHarm;
@@ -63,10 +85,39 @@ export class FindingLog {
     return onlyHarm === undefined || this.harmOf(property) !== undefined || onlyHarm.clients.includes(node);
   }
 
+  /** Records a violation and stops the run, unless the scenario's `accept` option lists the property. */
+  violation(
+    property: string,
+    expected: string,
+    seen: string,
+    nodes: readonly NodeId[],
+    { at = this.#position(), evidence, about, title }: ViolationEvents & Pick<Violation, 'title'> = {},
+  ): void {
+    if (this.firstViolation !== null || this.accepts(property, seen)) return;
+    const texts = this.#secrets.mask({ expected, seen });
+    const harm = this.harmOf(property);
+    this.firstViolation = {
+      property,
+      ...(title !== undefined && { title }),
+      ...(harm && { harm }),
+      ...texts,
+      ...at,
+      nodes,
+      ...(evidence !== undefined && { evidence }),
+      ...(about && { about }),
+    };
+    this.#run.tracer?.within('violation', { type: property, data: texts });
+  }
+
+  /** Marks the run as inconclusive, because `property` could not be checked. */
+  giveUp(property: string, reason: string): void {
+    this.inconclusive.push(`${property}: ${this.#secrets.mask(reason)}`);
+  }
+
   /** Records an invariant violation without failing the run. Coverage only lists the run's first such violation. */
   ignore(rule: string, seen: string, node: NodeId | undefined): void {
-    const { eventCount, nowMicros, queue } = this.#world;
-    if (this.brokenRules.length === 0) this.#world.sometimes(IGNORED + rule);
+    const { eventCount, nowMicros, queue } = this.#run;
+    if (this.brokenRules.length === 0) this.#tally.sometimes(IGNORED + rule);
     // An invariant that stays false is reported again after each event.
     const key = `${node} ${rule}`;
     if (seen === this.#lastIgnored.get(key)) return;
@@ -76,7 +127,7 @@ export class FindingLog {
 
   /** All violations in the run, most severe first. The one named by the `focus` option always comes first. */
   get violations(): Violation[] {
-    const { firstViolation } = this.#world;
+    const { firstViolation } = this;
     const ofRules = [...this.#failing.values()].map(({ violation }) => violation);
     const all = firstViolation === null || ofRules.includes(firstViolation) ? ofRules : [firstViolation, ...ofRules];
     const { focus, severities } = this.#options;
@@ -92,9 +143,13 @@ export class FindingLog {
 
   /** Saves the current event's fingerprint and returns its position, so that a violation can be backdated to it. */
   markEvent(): EventPosition {
-    const { eventCount, nowMicros, fingerprint } = this.#world;
+    const { eventCount, fingerprint } = this.#run;
     if (!this.#fingerprints.has(eventCount)) this.#fingerprints.set(eventCount, fingerprint.toString());
-    return { eventIndex: eventCount, atMicros: nowMicros };
+    return this.#position();
+  }
+
+  #position(): EventPosition {
+    return { eventIndex: this.#run.eventCount, atMicros: this.#run.nowMicros };
   }
 
   /** The fingerprints that `markEvent` saved, keyed by event index. Only includes events with a violation. */
@@ -114,29 +169,28 @@ export class FindingLog {
 
   /** Returns the finding's title with credentials masked. */
   titleOf(finding: Pick<RuleFinding, 'rule' | 'subject'>): string {
-    return this.#world.secrets.mask(titleOfFinding(finding));
+    return this.#secrets.mask(titleOfFinding(finding));
   }
 
   /** Records a finding. `node` is undefined for a missed deadline. */
   add(finding: RuleFinding, node: NodeId | undefined, at: EventPosition): void {
-    const world = this.#world;
     const { rule: property, expected, isWarning = false, endsRun, error, about } = finding;
     if (!this.#counts(finding)) return;
     const title = this.titleOf(finding);
-    if (endsRun !== undefined) world.firstViolation ??= this.#failing.get(title)?.violation ?? null;
+    if (endsRun !== undefined) this.firstViolation ??= this.#failing.get(title)?.violation ?? null;
     if (this.#failing.has(title)) return;
     const isAccepted = endsRun !== 'immediately' && this.accepts(this.#entryFor(title), finding.seen);
     if (isAccepted) return;
     if (isWarning && this.remarks.has(title)) return;
-    const seen = world.secrets.mask(finding.seen);
+    const seen = this.#secrets.mask(finding.seen);
     if (isWarning && this.#options.failOnWarnings !== true)
       return void this.remarks.set(title, { kind: 'warning', title, seen });
     const nodes = node === undefined ? [] : [node];
     const violation = { property, title, expected, seen, ...at, nodes, ...(about && { about }) };
     this.#failing.set(title, { violation, error });
     this.markEvent();
-    world.tracer?.within('violation', { type: property, data: { expected, seen } });
-    if (endsRun === 'immediately' || title === this.#options.endsAt) world.firstViolation ??= violation;
+    this.#run.tracer?.within('violation', { type: property, data: { expected, seen } });
+    if (endsRun === 'immediately' || title === this.#options.endsAt) this.firstViolation ??= violation;
   }
 
   /** Whether to record the finding. With `onlyHarm`, only findings that can end the run are recorded. */
@@ -154,8 +208,7 @@ export class FindingLog {
   /** Returns whether `accept` lists this exact title, and records the occurrence if so. */
   accepts(title: string, seen: string): boolean {
     if (!Object.hasOwn(this.#options.accept ?? {}, title)) return false;
-    if (!this.remarks.has(title))
-      this.remarks.set(title, { kind: 'accepted', title, seen: this.#world.secrets.mask(seen) });
+    if (!this.remarks.has(title)) this.remarks.set(title, { kind: 'accepted', title, seen: this.#secrets.mask(seen) });
     return true;
   }
 
@@ -165,7 +218,7 @@ export class FindingLog {
     if (entries.includes(title)) return title;
     // An entry may contain a word that is only masked on this machine.
     const isMaskedAs = (entry: string): boolean =>
-      title.includes('*') && withSingleStars(this.#world.secrets.mask(entry)) === withSingleStars(title);
+      title.includes('*') && withSingleStars(this.#secrets.mask(entry)) === withSingleStars(title);
     return entries.find((entry) => coversTitle(entry, title) || isMaskedAs(entry)) ?? title;
   }
 }

@@ -103,7 +103,7 @@ export class Overtime {
   scheduleEndRules(lastMicros: Micros): void {
     if (this.#endRules === undefined || this.#endRules.atMicros > lastMicros) return;
     const { atMicros, names } = this.#endRules;
-    for (const name of names) this.#world.tally.countCheck(name, 0);
+    for (const name of names) this.#world.results.tally.countCheck(name, 0);
     this.#world.queue.push(atMicros, LAST_TIE, DEADLINE, -1, this.#deadlines.length + 1, 0, 0, undefined);
   }
 
@@ -119,13 +119,14 @@ export class Overtime {
   checkFirst(position: number): void {
     const againMicros = this.#check(position);
     const { property, countedAs = property } = this.#deadlines[position]!;
-    if (againMicros === undefined) this.#world.tally.countCheck(countedAs);
+    if (againMicros === undefined) this.#world.results.tally.countCheck(countedAs);
     else if (!this.isPending) this.#schedule(againMicros);
   }
 
   /** Reruns every check that is past its deadline and has a grace period, since one that passed may now fail. */
   #checkAgain(): void {
-    const { nowMicros, tally } = this.#world;
+    const { nowMicros } = this.#world;
+    const { tally } = this.#world.results;
     const due = [...this.#deadlines.entries()].filter(([, each]) => each.gracePeriod && each.atMicros <= nowMicros);
     const times = this.#hasCheckedEndRules ? this.#checkEndRules() : [];
     const open: Deadline[] = [];
@@ -154,7 +155,7 @@ export class Overtime {
   }
 
   get #work(): number {
-    return waitingWorkOf(this.#world.eventCount, this.#world.tally.extraWork);
+    return waitingWorkOf(this.#world.eventCount, this.#world.results.tally.extraWork);
   }
 
   /**
@@ -166,18 +167,19 @@ export class Overtime {
     const cut = describeCut(world.nowMicros);
     const ofChecks = open
       .map(({ property, check }) => ({ property, seen: `${check(world.view) ?? 'it does not hold yet'} (${cut})` }))
-      .filter(({ property, seen }) => !world.findings.accepts(property, seen));
+      .filter(({ property, seen }) => !world.results.findings.accepts(property, seen));
     const ofRules = [...this.#suspected.values()]
-      .filter(({ suspicion }) => world.findings.wouldFail(suspicion))
+      .filter(({ suspicion }) => world.results.findings.wouldFail(suspicion))
       .map(({ suspicion }) => ({ property: suspicion.rule, seen: `${suspicion.subject} (${cut})` }));
     const undecided = [...ofChecks, ...ofRules];
-    for (const { property, seen } of undecided) world.giveUp(property, seen);
+    for (const { property, seen } of undecided) world.results.findings.giveUp(property, seen);
     return undecided.map(({ property }) => property);
   }
 
   /** Reports the suspected problems whose deadline has passed, and returns when to recheck each of the others. */
   #checkEndRules(): Micros[] {
-    const { view, nowMicros, findings, tally } = this.#world;
+    const { view, nowMicros } = this.#world;
+    const { findings, tally } = this.#world.results;
     const endRules = this.#endRules!;
     const before = this.#suspected;
     this.#suspected = new Map();
@@ -201,7 +203,7 @@ export class Overtime {
   /** Whether this problem is a symptom of another finding that fails the run. If so, only that one is reported. */
   #isExplained({ cause }: Suspicion): boolean {
     if (cause === undefined) return false;
-    const { findings } = this.#world;
+    const { findings } = this.#world.results;
     const title = findings.titleOf(cause);
     const open = this.#suspected.get(title);
     return open === undefined ? findings.hasFailed(title) : findings.wouldFail(open.suspicion);
@@ -225,22 +227,22 @@ export class Overtime {
     const waitedMicros = nowMicros - (sinceMicros ?? nowMicros);
     if (seen === undefined) {
       if (failingSince.delete(position) && waitedMicros > SLOW_MICROS)
-        world.sometimes(`${RECOVERED}${Math.ceil(waitedMicros / SECOND)}s/${property}`);
+        world.results.tally.sometimes(`${RECOVERED}${Math.ceil(waitedMicros / SECOND)}s/${property}`);
       return undefined;
     }
     if (sinceMicros === undefined) return nowMicros + MIN_PAUSE_MICROS;
     const before = failingSince.get(position);
     if (before === undefined || (before.seen !== seen && waitedMicros < SETTLING_MICROS))
-      failingSince.set(position, { at: world.findings.markEvent(), seen });
+      failingSince.set(position, { at: world.results.findings.markEvent(), seen });
     // Backdate the violation to the first miss, because the cause precedes it and later events just repeat.
     const { at } = failingSince.get(position)!;
     const described = asFinding?.describe(view);
     const finding = described && { rule: asFinding!.rule, ...described };
     const report = (text: string): undefined => {
-      if (finding === undefined) world.violation(property, expected, text, [], { at, about });
-      else world.findings.add({ ...finding, seen: text, about }, undefined, at);
+      if (finding === undefined) world.results.findings.violation(property, expected, text, [], { at, about });
+      else world.results.findings.add({ ...finding, seen: text, about }, undefined, at);
     };
-    const title = finding === undefined ? property : world.findings.titleOf(finding);
+    const title = finding === undefined ? property : world.results.findings.titleOf(finding);
     if (this.#isDecided(title, at)) return report(this.#short!.violation.seen);
     const leftMicros = gracePeriod!.limitMicros - waitedMicros;
     // A check that is still waiting doesn't have a result yet.

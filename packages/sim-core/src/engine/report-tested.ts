@@ -9,11 +9,12 @@ const OBSERVER = 'all properties of the observer';
 
 /** Summarizes what a run tested. `isCutShort` is true if the run was told to end early. */
 export function testedBy(world: World, isCutShort: boolean): Tested {
-  const { tally, observer, liveness, eventCount } = world;
+  const { observer, liveness, eventCount } = world;
+  const { tally } = world.results;
   const checks = new Map(tally.checks);
   const observed = observer === null ? {} : (observer.countChecks?.() ?? { [OBSERVER]: eventCount });
   for (const [name, count] of Object.entries(observed))
-    if (name === OBSERVER || world.findings.isChecked(name)) increase(checks, name, count);
+    if (name === OBSERVER || world.results.findings.isChecked(name)) increase(checks, name, count);
   const skipped = isCutShort ? [...checks].filter(([, count]) => count === 0).map(([name]) => name) : [];
   if (isCutShort && liveness !== null) skipped.push(liveness.property);
   return {
@@ -25,7 +26,7 @@ export function testedBy(world: World, isCutShort: boolean): Tested {
   };
 }
 
-function activityByGroup({ nodes, history, tally }: World): Tested['nodes'] {
+function activityByGroup({ nodes, history, results: { tally } }: World): Tested['nodes'] {
   const operations = nodes.map(() => new Map<string, Record<string, number>>());
   for (const { client, operation, outcome } of history.operations) {
     const kind = String(operation?.f ?? 'operation');

@@ -13,17 +13,17 @@ export const RUNAWAY_MASK = 0xffff;
 /** The event queue limit, far above what scenarios with dozens of nodes need. */
 const MAX_QUEUE_SIZE = 1_000_000;
 
-type CheckedRun = Pick<World, 'queue' | 'eventCount' | 'nowMicros' | 'lastRunawayCheckMicros' | 'violation'>;
+type CheckedRun = Pick<World, 'queue' | 'eventCount' | 'nowMicros' | 'lastRunawayCheckMicros' | 'results'>;
 
 /** Reports a violation if the queue is too long, or if no virtual time has passed since the last check. */
 export function checkRunaway(world: CheckedRun): void {
   const { nowMicros, queue } = world;
   if (queue.size > MAX_QUEUE_SIZE) {
     const seen = `${queue.size} entries in the event queue after ${world.eventCount} events`;
-    world.violation(NO_RUNAWAY, `at most ${MAX_QUEUE_SIZE} entries in the event queue`, seen, []);
+    world.results.findings.violation(NO_RUNAWAY, `at most ${MAX_QUEUE_SIZE} entries in the event queue`, seen, []);
   } else if (nowMicros === world.lastRunawayCheckMicros) {
     const seen = `at least ${RUNAWAY_MASK + 1} events at ${nowMicros} us`;
-    world.violation(NO_RUNAWAY, 'virtual time advances', seen, queue.node >= 0 ? [queue.node] : []);
+    world.results.findings.violation(NO_RUNAWAY, 'virtual time advances', seen, queue.node >= 0 ? [queue.node] : []);
   }
   world.lastRunawayCheckMicros = nowMicros;
 }

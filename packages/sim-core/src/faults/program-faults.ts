@@ -20,7 +20,7 @@ export function withEffect(kind: ProgramFaultKind): FaultDefinition {
     return {
       ...kind,
       begin(_fault, nodes, world) {
-        world.sometimes(`effect/${kind.kind}`);
+        world.results.tally.sometimes(`effect/${kind.kind}`);
         for (const node of nodes) {
           shutDown(node, world);
           if (node.state !== undefined) onShutdown(node.state);

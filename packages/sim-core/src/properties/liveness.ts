@@ -9,7 +9,8 @@ import { LIVENESS } from '../events/event-kind.ts';
 import { LAST_TIE, type EventQueue } from '../events/event-queue.ts';
 import * as s from '../validation/schema.ts';
 import type { NodeId } from '../values/ids.ts';
-import type { WorldView } from './observer.ts';
+import type { Reporter, WorldView } from './observer.ts';
+import type { Tally } from './tested.ts';
 import type { RandomStreams } from '../random/seeded-streams.ts';
 import type { RandomStream } from '../random/stream.ts';
 import type { Micros } from '../values/time.ts';
@@ -62,9 +63,7 @@ interface WorldParts {
   readonly view: WorldView;
   readonly tracer: Tracer | null;
   readonly faults: { healPermanently(core: LivenessCore): void };
-  readonly tally: { countCheck(name: string): void };
-  sometimes(name: string): void;
-  violation(property: string, expected: string, seen: string, nodes: readonly NodeId[]): void;
+  readonly results: { readonly tally: Tally; readonly findings: Pick<Reporter, 'violation'> };
 }
 
 const BEGIN = 0;
@@ -109,7 +108,7 @@ export class Liveness {
     this.phase = { ...this.phase, core };
     const names = core.members.map((node) => world.view.nameOf(node));
     world.tracer?.within('liveness', { type: 'core-healed', data: { core: names } });
-    world.sometimes('liveness/phase');
+    world.results.tally.sometimes('liveness/phase');
     world.faults.healPermanently(core);
     this.#begun = this.#demand.begin?.(world.view, core);
   }
@@ -119,9 +118,9 @@ export class Liveness {
     const core = this.phase.core as LivenessCore;
     this.#world.tracer?.within('liveness', { type: property });
     if (this.#demand.check === null) return;
-    this.#world.tally.countCheck(property);
+    this.#world.results.tally.countCheck(property);
     const seen = this.#demand.check(this.#world.view, core, this.#begun);
-    if (seen !== undefined) this.#world.violation(property, expected, seen, core.members);
+    if (seen !== undefined) this.#world.results.findings.violation(property, expected, seen, core.members);
   }
 
   get property(): string {

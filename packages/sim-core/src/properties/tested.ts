@@ -75,9 +75,14 @@ export class CountSum<Tree extends object> {
   }
 }
 
+/** Cache of `effect/<kind>` names. A lossy link counts its effect thousands of times. */
+const effectNames = new Map<string, string>();
+
 /** The counters for a run in progress. */
 export class Tally {
   readonly checks = new Map<string, number>();
+  /** How many times each named situation has occurred. */
+  readonly coverage = new Map<string, number>();
   /** Number of events caused by faults, deadlines and the liveness phase. */
   engineEvents = 0;
   /** See `RunReport.extraWork`. */
@@ -86,6 +91,24 @@ export class Tally {
   /** Counters kept by the scenario's extension. */
   added: AddedCounts = {};
   readonly #requests = new Map<NodeId, Map<string, Map<string, number>>>();
+
+  sometimes(name: string): void {
+    increase(this.coverage, name);
+  }
+
+  /** Counts one effect of a fault of this kind. Coverage reports it as `effect/<kind>`. */
+  countEffect(kind: string): void {
+    let name = effectNames.get(kind);
+    if (name === undefined) {
+      name = `effect/${kind}`;
+      effectNames.set(kind, name);
+    }
+    this.sometimes(name);
+  }
+
+  effectsOf(kind: string): number {
+    return this.coverage.get(`effect/${kind}`) ?? 0;
+  }
 
   /** Records that a check ran. Pass a count of 0 to just declare the check. */
   countCheck(name: string, count = 1): void {

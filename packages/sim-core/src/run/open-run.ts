@@ -53,7 +53,7 @@ export class OpenRun {
   }
 
   get hasFailed(): boolean {
-    return this.#world.firstViolation !== null;
+    return this.#world.results.findings.firstViolation !== null;
   }
 
   get view(): WorldView {
@@ -79,7 +79,7 @@ export class OpenRun {
   }
 
   get extraWork(): RunReport['extraWork'] {
-    return Math.ceil(this.#world.tally.extraWork);
+    return Math.ceil(this.#world.results.tally.extraWork);
   }
 
   get fingerprint(): string {
@@ -103,7 +103,7 @@ export class OpenRun {
     try {
       execute(this.#world, body);
     } catch (error) {
-      this.#world.secrets.maskError(error);
+      this.#world.results.secrets.maskError(error);
       throw error;
     }
   }

@@ -7,6 +7,7 @@ import { watchHandlers, withMoment } from '../engine/handlers/moment.ts';
 import { runningProcesses, testedBy } from '../engine/report-tested.ts';
 import type { SimNode } from '../engine/node/sim-node.ts';
 import { RunShortcuts } from '../engine/shortcuts.ts';
+import type { Secrets } from '../trace/secrets.ts';
 import type { World } from '../engine/world.ts';
 import type { Fault } from '../faults/fault.ts';
 import { withGuards, withoutGuards } from '../guards/guards.ts';
@@ -47,9 +48,9 @@ export function runSeed(scenario: Scenario, seed: string, options: RunOptions = 
   // Drawing, building and running all need guards. Installing them just once saves about 100 events' worth of time.
   const hasSameGuards = options.strict !== true && nodeKindsOf(scenario).every(({ realm }) => realm === undefined);
   const { source, world, last, watch, thrown, codeCoverage } = hasSameGuards ? withGuards(run) : run();
-  const [violation] = world.findings.violations;
-  const exception = violation?.title === undefined ? thrown : world.findings.errorOf(violation);
-  world.secrets.maskError(exception);
+  const [violation] = world.results.findings.violations;
+  const exception = violation?.title === undefined ? thrown : world.results.findings.errorOf(violation);
+  world.results.secrets.maskError(exception);
   const isStarved = violation !== undefined && violation.property === world.liveness?.property;
   const starvation = isStarved ? watch?.conclude(world.nodes, world.nowMicros) : undefined;
   const lines = last === undefined ? [] : linesUpToViolation(world, last, source);
@@ -97,10 +98,11 @@ function runToEnd(source: WorldSource, options: RunOptions, shortcuts: RunShortc
   const { peek, lastEvents = 0 } = options;
   const last = lastEvents === 0 ? undefined : new LastEvents(lastEvents);
   const watch = last === undefined || source.plan.liveness === undefined ? undefined : new StarvationWatch();
-  const batches = options.trace === undefined ? undefined : new TraceBatches(options.trace, () => world.secrets);
+  const batches =
+    options.trace === undefined ? undefined : new TraceBatches(options.trace, () => world.results.secrets);
   const isTraced = (peek ?? last ?? batches) !== undefined;
   const trace = (line: TraceLine): void => {
-    peek?.(line, world.secrets.mask);
+    peek?.(line, world.results.secrets.mask);
     last?.add(line);
     watch?.add(line);
     batches?.add(line);
@@ -119,7 +121,7 @@ function runToEnd(source: WorldSource, options: RunOptions, shortcuts: RunShortc
       world.finish(options.checksEnd);
     });
   } catch (error) {
-    withoutGuards(() => world.secrets.maskError(error));
+    withoutGuards(() => world.results.secrets.maskError(error));
     throw error;
   } finally {
     world.dispose();
@@ -140,7 +142,7 @@ function runEvents(world: World, untilMicros: Micros, maxEvents: number, checksE
 
 /** Returns the trace leading up to the violation. If the run continued past that event, reruns it up to there. */
 function linesUpToViolation(
-  { findings, eventCount, strict, secrets }: World,
+  { eventCount, strict, results: { findings, secrets } }: World,
   last: LastEvents,
   source: WorldSource,
 ): readonly TraceLine[] {
@@ -154,8 +156,8 @@ function linesUpToViolation(
       while (world.eventCount < violation.eventIndex && world.step(source.untilMicros)) {
         // One event per iteration.
       }
-      if (!world.findings.has(titleOf(violation)))
-        world.violation(violation.property, violation.expected, violation.seen, violation.nodes);
+      if (!world.results.findings.has(titleOf(violation)))
+        world.results.findings.violation(violation.property, violation.expected, violation.seen, violation.nodes);
     });
   } finally {
     world.dispose();
@@ -179,19 +181,22 @@ export function reportExceptions(world: World, body: () => void): unknown {
     body();
     return undefined;
   } catch (error) {
-    const [firstIgnored] = world.findings.brokenRules;
+    const [firstIgnored] = world.results.findings.brokenRules;
     const isAfterFault = world.faults.fired.length > 0;
     const isMisuse = error instanceof ContractError && !(error instanceof InvalidValueError && isAfterFault);
     const isViolation = world.isInHandler && !isMisuse;
     if (!isViolation && firstIgnored !== undefined) {
-      world.giveUp(
+      world.results.findings.giveUp(
         firstIgnored.rule,
         `the run could not continue after this rule was broken: ${String(error).split('\n', 1)[0]}`,
       );
       return undefined;
     }
     if ((error instanceof UnreadableStateError || error instanceof CyclicDataError) && isAfterFault) {
-      world.giveUp("a node's data is unreadable after a fault, possibly because a bug damaged it", error.message);
+      world.results.findings.giveUp(
+        "a node's data is unreadable after a fault, possibly because a bug damaged it",
+        error.message,
+      );
       return undefined;
     }
     if (!world.isInHandler || error instanceof ScenarioError) throw error;
@@ -204,7 +209,7 @@ export function reportExceptions(world: World, body: () => void): unknown {
     const seen =
       (error instanceof Error ? `${error.name}: ${error.message}` : String(error)) +
       (why === undefined ? '' : ` (${why})`);
-    world.violation(NO_EXCEPTION, 'every handler returns', seen, [node]);
+    world.results.findings.violation(NO_EXCEPTION, 'every handler returns', seen, [node]);
     return error;
   }
 }
@@ -214,10 +219,10 @@ const TRACE_BATCH = 256;
 /** Forwards trace lines in batches. The callback needs the real globals, and restoring them per line is too slow. */
 class TraceBatches {
   readonly #sink: (line: TraceLine) => void;
-  readonly #secrets: () => World['secrets'];
+  readonly #secrets: () => Secrets;
   #lines: TraceLine[] = [];
 
-  constructor(sink: (line: TraceLine) => void, secrets: () => World['secrets']) {
+  constructor(sink: (line: TraceLine) => void, secrets: () => Secrets) {
     this.#sink = sink;
     this.#secrets = secrets;
   }
@@ -237,7 +242,7 @@ class TraceBatches {
 }
 
 /** Converts a violation for the report, and redacts any secrets that were discovered after it was recorded. */
-export function reportViolation({ nodes, secrets }: World, violation: Violation): ReportedViolation {
+export function reportViolation({ nodes, results: { secrets } }: World, violation: Violation): ReportedViolation {
   const { expected, seen, about } = violation;
   const texts = secrets.mask({ expected, seen, ...(about && { about }) });
   return { ...violation, ...texts, nodes: violation.nodes.map((id) => (nodes[id] as SimNode).name) };
@@ -289,7 +294,7 @@ function reportRecordings(
   plan: Plan,
 ): Pick<RunReport, 'serverRecordings' | 'recordingsWithCredentials' | 'withheldRecordings'> {
   const withheldRecordings = world.serverRecordings.findPrivateValues(
-    (text) => world.secrets.texts?.hasPrivateValue(text) === true,
+    (text) => world.results.secrets.texts?.hasPrivateValue(text) === true,
   );
   if (withheldRecordings.length > 0) return { withheldRecordings };
   const serverRecordings = world.serverRecordings.save();
@@ -306,7 +311,7 @@ function reportRecordings(
  * A plan with a `sharedSeed` embeds results from other runs, so it can contain credentials too. If only the plan does,
  * returns the nodes involved in the violation.
  */
-function findCredentials({ serverRecordings, secrets, findings, nodes }: World, plan: Plan): string[] {
+function findCredentials({ serverRecordings, nodes, results: { secrets, findings } }: World, plan: Plan): string[] {
   const found = serverRecordings.findCredentials(secrets.mask);
   if (found.length > 0 || plan.sharedSeed === undefined) return found;
   const text = JSON.stringify(withoutServerRecordings(plan));
@@ -318,14 +323,16 @@ function reportRun(
   world: World,
   { lastEvents, starvation, exception }: Pick<RunReport, 'lastEvents' | 'starvation' | 'exception'>,
 ): RunReport {
-  const { findings, faults, coverage } = world;
+  const { faults } = world;
+  const { findings } = world.results;
+  const { coverage } = world.results.tally;
   const { violations } = findings;
   const hasFailed = violations.length > 0;
   const { scenario, plan, untilMicros } = source;
   const isCutShort = !hasFailed && (untilMicros < usualEndMicros(scenario, plan) || world.overtime.isPending);
   const tested = testedBy(world, isCutShort && isRuleOn(scenario.disabledRules, 'run/complete'));
   const serverRecordings = hasFailed ? reportRecordings(world, plan) : {};
-  const isInconclusive = world.inconclusive.length > 0 || Object.keys(tested.skipped).length > 0;
+  const isInconclusive = world.results.findings.inconclusive.length > 0 || Object.keys(tested.skipped).length > 0;
   const verdictWithoutViolation = isInconclusive ? 'inconclusive' : 'pass';
   const runFaults = {
     plan: resolvedPlan(plan, world),
@@ -340,17 +347,17 @@ function reportRun(
     violations: violations.map((violation) => reportViolation(world, violation)),
     brokenRules: findings.brokenRules,
     remarks: [...findings.remarks.values()],
-    inconclusive: [...new Set(world.inconclusive)],
+    inconclusive: [...new Set(world.results.findings.inconclusive)],
     tested,
     processes: runningProcesses(world.nodes),
     events: world.eventCount,
-    extraWork: Math.ceil(world.tally.extraWork),
+    extraWork: Math.ceil(world.results.tally.extraWork),
     simulatedMicros: world.nowMicros,
     fingerprint: world.fingerprint.toString(),
     ...(hasFailed && { fingerprintsAt: findings.fingerprints }),
     strict: world.strict,
     coverage: Object.fromEntries([...coverage, ...networkCoverage(world.network), ...faultCoverage(faults, coverage)]),
-    ...maskFaults(runFaults, world.secrets),
+    ...maskFaults(runFaults, world.results.secrets),
     faultOutcomes: (scenario.declaredFaults?.written ?? []).map((_, position) => faults.outcomeOf(position)),
     affectedCalls: faults.calls.affectedCalls,
     unmatchedInterventions: plan.interventions === undefined ? [] : (world.interventions?.unmatched ?? []),

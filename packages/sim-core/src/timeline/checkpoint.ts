@@ -22,9 +22,7 @@ export function saveWorld(world: World) {
     faults: world.faults.save(),
     history: world.history.save(),
     fingerprint: world.fingerprint.save(),
-    coverage: [...world.coverage],
-    inconclusive: world.inconclusive,
-    firstViolation: world.firstViolation,
+    results: world.results.save(),
     observer: world.observer?.save(),
     overtime: world.overtime.state,
     exchanges: world.exchanges.state,
@@ -48,10 +46,7 @@ export function loadWorld(world: World, checkpoint: Checkpoint): void {
   world.network.load(saved.network);
   world.history.load(saved.history);
   world.fingerprint.load(saved.fingerprint);
-  world.coverage.clear();
-  for (const [name, count] of saved.coverage) world.coverage.set(name, count);
-  world.inconclusive.splice(0, world.inconclusive.length, ...saved.inconclusive);
-  world.firstViolation = saved.firstViolation;
+  world.results.load(saved.results);
   world.observer?.load(saved.observer);
   world.overtime.load(saved.overtime);
   world.exchanges.state = saved.exchanges;

@@ -106,9 +106,9 @@ class TrailBuilder {
     try {
       execute(world, () => this.#run());
       ending =
-        world.firstViolation === null
+        world.results.findings.firstViolation === null
           ? 'pass'
-          : `violation of ${world.firstViolation.property} (${world.firstViolation.seen})`;
+          : `violation of ${world.results.findings.firstViolation.property} (${world.results.findings.firstViolation.seen})`;
     } catch (error) {
       ending = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
       if (!(error instanceof ContractError)) ending = `the harness failed with ${ending}`;
@@ -154,12 +154,15 @@ class TrailBuilder {
     const node = index === 0 ? undefined : world.nodes[world.queue.node];
     const streams = this.#streamsOf(node);
     const [high, low] = world.fingerprint.save();
-    this.#hashes.push(digest([high, low, this.#linesHash, this.#timersOf(node), streams, world.coverage.size]));
+    this.#hashes.push(
+      digest([high, low, this.#linesHash, this.#timersOf(node), streams, world.results.tally.coverage.size]),
+    );
     if (before !== undefined) this.#events.push(this.#describeEvent(index, node, before, streams));
   }
 
   #describeEvent(index: number, node: SimNode | undefined, before: readonly unknown[], streams: number): TrailEvent {
-    const { nodes, secrets } = this.#world;
+    const { nodes } = this.#world;
+    const { secrets } = this.#world.results;
     const byName = (states: readonly unknown[]): unknown =>
       Object.fromEntries(nodes.map(({ name }, id) => [name, states[id]]));
     return {

@@ -96,7 +96,7 @@ export function findCheckedValues(timeline: Timeline, index: number): Map<NodeId
   const stateOf = view.stateOf.bind(view);
   view.stateOf = (node) => {
     // The first violation is the one to explain.
-    if (world.firstViolation !== null) return stateOf(node);
+    if (world.results.findings.firstViolation !== null) return stateOf(node);
     if (!watchers.has(node)) watchers.set(node, new StateWatcher(stateOf(node)));
     return watchers.get(node)!.state;
   };

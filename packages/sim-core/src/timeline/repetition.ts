@@ -83,7 +83,7 @@ export class Repetition {
     if (ending === null || world.eventCount < this.#totalEvents) return;
     const { property, expected, seen, nodes, eventIndex, atMicros, evidence } = ending;
     const events = { at: { eventIndex, atMicros }, ...(evidence !== undefined && { evidence }) };
-    world.violation(property, expected, seen, nodes, events);
+    world.results.findings.violation(property, expected, seen, nodes, events);
   }
 }
 

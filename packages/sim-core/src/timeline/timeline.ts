@@ -138,9 +138,9 @@ export class Timeline {
         this.#checkpoints?.update(world);
         while (world.step(this.untilMicros)) {
           this.#hashes.push(hashOf(world));
-          if (world.firstViolation === null) this.#checkpoints?.update(world);
+          if (world.results.findings.firstViolation === null) this.#checkpoints?.update(world);
         }
-        ending = world.firstViolation;
+        ending = world.results.findings.firstViolation;
         if (ending === null) {
           world.runUntil(this.untilMicros);
           world.finish();
@@ -149,15 +149,15 @@ export class Timeline {
       // A check threw after the last event. Re-executions skip checks and complete that event, so it needs a hash.
       if (!world.isInHandler && this.#hashes.at(world.eventCount) === undefined) {
         this.#hashes.push(hashOf(world));
-        ending = world.firstViolation;
+        ending = world.results.findings.firstViolation;
       }
       const plan = resolvedPlan(this.#source.plan, world);
-      this.plan = maskFaults({ plan, faultsFired: [] }, world.secrets).plan;
+      this.plan = maskFaults({ plan, faultsFired: [] }, world.results.secrets).plan;
       this.totalEvents = world.eventCount;
       this.endMicros = world.nowMicros;
-      const [violation] = world.findings.violations;
+      const [violation] = world.results.findings.violations;
       this.violation = violation && reportViolation(world, violation);
-      const { brokenRules } = world.findings;
+      const { brokenRules } = world.results.findings;
       this.firstRuleBreaks = brokenRules.filter(({ rule }) => rule === brokenRules[0]!.rule);
       this.fingerprint = world.fingerprint.toString();
       const first = { untilMicros: this.untilMicros, hashes: this.#hashes, ending, violation: this.violation };

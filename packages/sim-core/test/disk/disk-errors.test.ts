@@ -27,11 +27,15 @@ describe('a disk error that a handler does not catch', () => {
     world.runUntil(20_000);
     expect([world.view.isUp(0), world.view.bootCountOf(0)]).toEqual([false, 1]);
     world.runUntil(2_000_000);
-    expect([world.view.isUp(0), world.view.bootCountOf(0), world.firstViolation]).toEqual([true, 2, null]);
+    expect([world.view.isUp(0), world.view.bootCountOf(0), world.results.findings.firstViolation]).toEqual([
+      true,
+      2,
+      null,
+    ]);
     // The page cache survived the process. Nothing was ever synced.
     expect(hostOf(world, 0).disk.cell('count').read()).toBe(2);
-    expect(world.coverage.get('node/stopped-by-disk-error')).toBe(1);
-    expect(world.coverage.get('effect/read-errors')).toBe(1);
+    expect(world.results.tally.coverage.get('node/stopped-by-disk-error')).toBe(1);
+    expect(world.results.tally.coverage.get('effect/read-errors')).toBe(1);
   });
 
   it('does not stop a program that catches it', () => {
@@ -175,7 +179,7 @@ describe('a failed sync', () => {
     hostOf(world, 0).disk.log('wal').append('a');
     hostOf(world, 0).disk.sync();
     world.runUntil(10_000);
-    expect([world.view.isUp(0), world.firstViolation]).toEqual([false, null]);
+    expect([world.view.isUp(0), world.results.findings.firstViolation]).toEqual([false, null]);
     world.runUntil(1_100_000);
     expect([world.view.isUp(0), hostOf(world, 0).disk.log('wal').lastIndex]).toEqual([true, 1]);
   });

@@ -1,12 +1,17 @@
 /** Machines with different `.env` files mask different words in a title. */
 import { expect, it } from 'vitest';
-import { FindingLog } from '../../src/engine/finding-log.ts';
-import type { World } from '../../src/engine/world.ts';
+import { FindingLog, type RunProgress } from '../../src/engine/finding-log.ts';
+import type { RunResults } from '../../src/engine/run-results.ts';
 import { mayBeSameTitle } from '../../src/properties/findings.ts';
 
 it('an `accept` entry matches only its own finding, even if a word in it is masked', () => {
-  const world = { secrets: { mask: (text: string) => text.replace('old-harbor', '**********') } } as unknown as World;
-  const log = new FindingLog(world, {}, { accept: { 'operations/succeed: no old-harbor': 'known' } });
+  const results = { secrets: { mask: (text: string) => text.replace('old-harbor', '**********') } } as RunResults;
+  const log = new FindingLog(
+    {} as RunProgress,
+    results,
+    {},
+    { accept: { 'operations/succeed: no old-harbor': 'known' } },
+  );
   for (const subject of ['no *', 'no new-harbor'])
     log.add({ rule: 'operations/succeed', subject, expected: '', seen: '', isWarning: true }, 0, {
       eventIndex: 1,

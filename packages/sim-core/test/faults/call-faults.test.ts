@@ -61,7 +61,7 @@ describe('a fault that targets a message type', () => {
     const world = send(faults, []);
     world.faults.load(send(faults, pings.slice(0, 2)).faults.save());
     hostOf(world, 0).send(2, { type: 'Ping' });
-    expect(world.coverage.get('effect/call-fault')).toBe(1);
+    expect(world.results.tally.coverage.get('effect/call-fault')).toBe(1);
   });
 });
 

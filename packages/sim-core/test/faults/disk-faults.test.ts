@@ -195,7 +195,7 @@ describe('bit rot', () => {
   it('only affects cells with the prefix, and records when none match', () => {
     const { world, value: sound } = cellAfter({}, 'journal');
     expect(sound).toEqual(value);
-    expect(world.coverage.get('fault/bit-rot-found-nothing')).toBe(1);
+    expect(world.results.tally.coverage.get('fault/bit-rot-found-nothing')).toBe(1);
   });
 });
 
@@ -323,7 +323,7 @@ describe('a latent sector', () => {
   it('records when there is no data to damage', () => {
     const world = worldWith([fault]);
     world.runUntil(6_000);
-    expect(world.coverage.get('fault/latent-sector-found-nothing')).toBe(1);
+    expect(world.results.tally.coverage.get('fault/latent-sector-found-nothing')).toBe(1);
   });
 });
 
@@ -351,7 +351,7 @@ describe('rolling a disk back', () => {
     world.runUntil(22_000);
     expect([1, 2, 3].map((index) => disk.log('wal').get(index))).toEqual(['a', 'b', 'c']);
     expect([disk.cellNames(), [...disk.file('data').read(0, 9)]]).toEqual([[], [1, 2]]);
-    expect(world.coverage.get('effect/rollback-disk')).toBe(1);
+    expect(world.results.tally.coverage.get('effect/rollback-disk')).toBe(1);
   });
 });
 

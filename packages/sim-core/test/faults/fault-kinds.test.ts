@@ -201,13 +201,13 @@ describe.each(onLinks)('the effect of %s', (kind, { fault, measure }) => {
     const world = worldWith([{ kind, at: 20_000, until: 60_000, ...fault }]);
     measure(world);
     world.runUntil(59_999);
-    expect(world.coverage.get(`fault/${kind}`)).toBe(1);
-    expect(world.coverage.has(`effect/${kind}`)).toBe(false);
+    expect(world.results.tally.coverage.get(`fault/${kind}`)).toBe(1);
+    expect(world.results.tally.coverage.has(`effect/${kind}`)).toBe(false);
     const troubled = worldWith([{ kind, at: 20_000, until: 60_000, ...fault }]);
     troubled.runUntil(20_000);
     measure(troubled);
-    expect(troubled.coverage.get(`effect/${kind}`)).toBeGreaterThan(0);
-    const effects = [...troubled.coverage.keys()].filter((name) => name.startsWith('effect/'));
+    expect(troubled.results.tally.coverage.get(`effect/${kind}`)).toBeGreaterThan(0);
+    const effects = [...troubled.results.tally.coverage.keys()].filter((name) => name.startsWith('effect/'));
     expect(effects).toEqual([`effect/${kind}`]);
   });
 });
@@ -231,7 +231,7 @@ describe("a link's baseline impairments", () => {
     for (let i = 0; i < 200; i += 1) hostOf(world, 0).send(1, note(String(i)));
     world.runUntil(1_000_000);
     expect(world.network.counts.lost).toBeGreaterThan(30);
-    expect([...world.coverage.keys()].filter((name) => name.startsWith('effect/'))).toEqual([]);
+    expect([...world.results.tally.coverage.keys()].filter((name) => name.startsWith('effect/'))).toEqual([]);
   });
 });
 

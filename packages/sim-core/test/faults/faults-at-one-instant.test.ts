@@ -91,7 +91,7 @@ describe('two simultaneous faults of the same kind on one node', () => {
       world.runUntil(end);
       expect(soundCells(world)).toEqual([true, true]);
     }
-    expect(world.coverage.get('effect/rollback-disk')).toBe(2);
+    expect(world.results.tally.coverage.get('effect/rollback-disk')).toBe(2);
   });
 
   it('must both end before the node reboots from a mid-handler crash', () => {

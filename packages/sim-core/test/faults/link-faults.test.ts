@@ -321,7 +321,9 @@ describe('a corrupted message', () => {
     expect(Math.abs(world.network.counts.corrupted / 20_000 - 0.28)).toBeLessThan(0.013);
     expect(received(world, 1)).toHaveLength(20_000 - world.network.counts.corrupted);
     // The link's baseline corruption doesn't count as an effect of the fault.
-    expect(Math.abs((world.coverage.get('effect/corruption') as number) / 20_000 - 0.18)).toBeLessThan(0.011);
+    expect(Math.abs((world.results.tally.coverage.get('effect/corruption') as number) / 20_000 - 0.18)).toBeLessThan(
+      0.011,
+    );
   });
 
   it('is dropped if it has no fields other than its type', () => {

@@ -312,7 +312,7 @@ describe('the bridge role', () => {
     expect(world.view.isPaused(3)).toBe(true);
     expect(world.faults.faults[2]).toMatchObject({ kind: 'pause', nodes: [3] });
     world.runUntil(5_000);
-    expect(world.coverage.get('fault/role-not-played')).toBe(2);
+    expect(world.results.tally.coverage.get('fault/role-not-played')).toBe(2);
   });
 
   it('is available even if the bridge is itself given as a role', () => {

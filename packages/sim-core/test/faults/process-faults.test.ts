@@ -245,7 +245,7 @@ describe('a gray failure', () => {
         .toSorted(),
     ).toEqual(['Ping', 'from another', 'to itself']);
     expect(fired(world, 1)).toHaveLength(1);
-    expect(world.coverage.get('effect/gray-failure')).toBe(1);
+    expect(world.results.tally.coverage.get('effect/gray-failure')).toBe(1);
     // The fault does not affect the senders.
     hostOf(world, 1).send(0, note('to the sender'));
     world.runUntil(12_000);
@@ -269,7 +269,7 @@ describe('a gray failure', () => {
     sendAt(world, 9_500, 'after');
     world.runUntil(20_000);
     expect(arrivals(world, 1)).toEqual(expected);
-    expect(world.coverage.get('load/stuck') ?? 0).toBe(atEnd === 'dropped' ? 2 : 0);
+    expect(world.results.tally.coverage.get('load/stuck') ?? 0).toBe(atEnd === 'dropped' ? 2 : 0);
   });
 
   it('releases only messages that no other fault blocks', () => {

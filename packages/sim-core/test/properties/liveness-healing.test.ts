@@ -25,7 +25,7 @@ describe('a healed core', () => {
     hostOf(healed, 0).disk.sync();
     healed.runUntil(30_000);
     expect(healed.view.durableDiskOf(0).readCell('term')).toBe(7);
-    expect(healed.coverage.has('effect/rollback-disk')).toBe(false);
+    expect(healed.results.tally.coverage.has('effect/rollback-disk')).toBe(false);
   });
 
   it('returns to the default program version, and keeps its data', () => {
@@ -49,7 +49,7 @@ describe('a healed core', () => {
     expect(notes(healed, 0)).toEqual([]);
     healed.runUntil(AT);
     expect(notes(healed, 0)).toEqual(['request']);
-    expect(healed.coverage.has('load/stuck')).toBe(false);
+    expect(healed.results.tally.coverage.has('load/stuck')).toBe(false);
   });
 
   it('no longer crashes', () => {

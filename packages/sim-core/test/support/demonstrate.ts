@@ -103,7 +103,7 @@ export function demonstrate(demonstrations: Readonly<Record<string, Demonstratio
         { kind, at: 30_000, until: 40_000, ...fault },
       ]);
       world.runUntil(100_000);
-      expect(world.coverage.get(`fault/${kind}`)).toBe(2);
+      expect(world.results.tally.coverage.get(`fault/${kind}`)).toBe(2);
     });
   });
 }

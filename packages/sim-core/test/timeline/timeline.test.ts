@@ -286,8 +286,10 @@ describe('the timeline of a run that ends early', () => {
     const last = timeline.eventAt(timeline.totalEvents);
     expect([last.header, ...last.lines]).toEqual(lines.filter(({ i }) => i === report.events));
     expect(last.lines.at(-1)?.kind).toBe('violation');
-    expect(timeline.worldAt(timeline.totalEvents).firstViolation?.property).toBe(report.violations[0]?.property);
-    expect(timeline.worldAt(timeline.totalEvents - 1).firstViolation).toBeNull();
+    expect(timeline.worldAt(timeline.totalEvents).results.findings.firstViolation?.property).toBe(
+      report.violations[0]?.property,
+    );
+    expect(timeline.worldAt(timeline.totalEvents - 1).results.findings.firstViolation).toBeNull();
     expect([...timeline.headers(1, timeline.totalEvents)]).toHaveLength(timeline.totalEvents);
   });
 

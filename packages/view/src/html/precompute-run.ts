@@ -59,7 +59,7 @@ export function precomputeRun(
     if (eventCount > timeline.totalEvents - MAX_DETAILS) nodeDetails.push(describeNodes(model, world, node));
     if (eventCount === (model.violation?.eventIndex ?? timeline.totalEvents))
       exposed = listExposed({ world, timeline });
-    mask = world.secrets.mask;
+    mask = world.results.secrets.mask;
   });
   onStep('reading variables');
   const reasons = model.findReasonsFrom(nodeDetails[0]!.index);

@@ -93,7 +93,7 @@ class RunSimulator implements Simulator {
     cursor.moveTo(event);
     const { model, world } = cursor;
     const nodes = describeNodes(model, world, cursor.event.header.node);
-    const details = detailsOf(model, nodes, world.secrets.mask, { ids: fields?.ids });
+    const details = detailsOf(model, nodes, world.results.secrets.mask, { ids: fields?.ids });
     return { ...details, ...(fields && { fields: fields.tablesAt(world) }) };
   }
 }

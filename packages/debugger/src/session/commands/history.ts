@@ -17,7 +17,7 @@ export const history: Command = {
     const maxRows = parseCount(words[0], 20, 1, 'number of operations');
     const { operations, invokedCount, endedCount } = cursor.world.history;
     const counts = `${invokedCount} operations so far, ${invokedCount - endedCount} open`;
-    const shown = cursor.world.secrets.mask(operations.slice(-maxRows));
+    const shown = cursor.world.results.secrets.mask(operations.slice(-maxRows));
     const rows = shown.map(({ id, client, operation, outcome, result, invokedAtMicros, returnedAtMicros }) => [
       `${id}`,
       style.palette.node(cursor.vocabulary.nodes[client]!),

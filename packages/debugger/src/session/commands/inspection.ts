@@ -107,7 +107,7 @@ export function findValue(
   const steps = parsePath(path);
   if (steps === undefined)
     throw new CommandError(`invalid path '${path}': expected field names and indexes such as log[3].term`);
-  const state = cursor.world.secrets.mask(shownState(node));
+  const state = cursor.world.results.secrets.mask(shownState(node));
   const found = lookUp(state, steps);
   if (!found.found) throw new CommandError(describeMissing(state, steps, found.at));
   return { steps, value: found.value };
@@ -149,7 +149,7 @@ const changed: Command = {
     if (!canCheckpoint) return [`Changes are not recorded for a ${name}. Use \`state\` to inspect it.`];
     if (change.patches.length === 0)
       return [`${style.palette.node(header.node ?? '')}: this event did not change the state.`];
-    const lines = describeChange(change, cursor.world.secrets.mask);
+    const lines = describeChange(change, cursor.world.results.secrets.mask);
     const rows = lines.map((line) => [line.path, describeBeforeAndAfter(line, style.palette)]);
     return [`${style.palette.node(header.node ?? '')} changed:`, ...cutRows(rows)];
   },
@@ -181,7 +181,7 @@ const flight: Command = {
         when,
         `${style.palette.node(from)} -> ${style.palette.node(to)}`,
         style.palette.type(message.type),
-        showPayload(cursor.world.secrets.mask(message), from, style, style.width - OTHER_COLUMNS_WIDTH),
+        showPayload(cursor.world.results.secrets.mask(message), from, style, style.width - OTHER_COLUMNS_WIDTH),
       ]),
     );
   },
@@ -203,7 +203,7 @@ const timers: Command = {
         firesAtMicros === null ? 'paused: clock is frozen' : `fires ${style.palette.time(formatMicros(firesAtMicros))}`,
         style.palette.node(node),
         style.palette.type(timer.type),
-        showPayload(cursor.world.secrets.mask(timer), node, style, style.width - OTHER_COLUMNS_WIDTH),
+        showPayload(cursor.world.results.secrets.mask(timer), node, style, style.width - OTHER_COLUMNS_WIDTH),
       ]),
     );
   },
@@ -279,7 +279,7 @@ export const disk: Command = {
   run(context, words) {
     const node = parseNode(context, words[0]);
     const records = parseCount(words[1], RECORDS_SHOWN, 1, 'number of records');
-    return describeDisk(node, { ...context.style, mask: context.cursor.world.secrets.mask }, records);
+    return describeDisk(node, { ...context.style, mask: context.cursor.world.results.secrets.mask }, records);
   },
   complete: ({ cursor }) => cursor.vocabulary.nodes,
 };

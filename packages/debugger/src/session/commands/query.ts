@@ -24,7 +24,7 @@ export const query: Command = {
     if (!node.isUp)
       throw new CommandError(`${node.name} is down: go to an event before its crash, or after its restart`);
     try {
-      return node.nodeKind.inspector.query!(node.state, text).map(cursor.world.secrets.mask);
+      return node.nodeKind.inspector.query!(node.state, text).map(cursor.world.results.secrets.mask);
     } catch (error) {
       throw error instanceof ContractError ? new CommandError(error.message) : error;
     }

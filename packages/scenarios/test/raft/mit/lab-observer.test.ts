@@ -20,7 +20,7 @@ it('a budget keeps its count when the run is restored from a checkpoint', () => 
   const restored = source.create();
   loadWorld(restored, saveWorld(first));
   restored.runUntil(source.untilMicros);
-  expect(restored.firstViolation).toMatchObject({ ...violation, nodes: expect.anything() });
+  expect(restored.results.findings.firstViolation).toMatchObject({ ...violation, nodes: expect.anything() });
 });
 
 it('a lower limit is checked at the end of the time window', () => {

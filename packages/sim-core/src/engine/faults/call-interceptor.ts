@@ -237,7 +237,7 @@ export class CallInterceptor {
   }
 
   #recordHit(position: number, { name }: SimNode, call: Call): void {
-    this.#world.countEffect('call-fault');
+    this.#world.results.tally.countEffect('call-fault');
     const { tracer } = this.#world;
     if (tracer === null) return;
     const fact = this.#factOf(position, call);

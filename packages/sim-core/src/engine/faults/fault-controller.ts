@@ -145,22 +145,22 @@ export class FaultController {
       data: this.#traced(fault ?? planned, position),
     });
     if (fault === undefined) {
-      this.#world.sometimes('fault/role-not-played');
+      this.#world.results.tally.sometimes('fault/role-not-played');
       return;
     }
     if (isVetoed) {
-      this.#world.sometimes('fault/vetoed-by-budget');
+      this.#world.results.tally.sometimes('fault/vetoed-by-budget');
       return;
     }
     const effect = this.#effectOf(fault);
     this.faults[position] = fault;
     this.fired.push(position);
     if (fault.kind !== 'call-fault') this.#world.exchanges.noteFault(fault.kind);
-    this.#effectsAtStart[position] = this.#world.effectsOf(fault.kind);
-    this.#world.sometimes(`fault/${fault.kind}`);
+    this.#effectsAtStart[position] = this.#world.results.tally.effectsOf(fault.kind);
+    this.#world.results.tally.sometimes(`fault/${fault.kind}`);
     const nodes = this.#nodesOf(fault);
     if (effect.takesEffectImmediately === true && nodes.some(({ isUp }) => isUp))
-      this.#world.sometimes(`effect/${fault.kind}`);
+      this.#world.results.tally.sometimes(`effect/${fault.kind}`);
     if (effect.isMomentary !== true) {
       this.active.push(position);
       if (effect.applyToLink !== undefined) this.#addLinkFault(fault, effect);
@@ -185,7 +185,7 @@ export class FaultController {
       return this.calls.affectedCalls.some((call) => call.position === position) ? 'effective' : 'idle';
     const endMicros = this.#effectOf(fault).isMomentary === true ? fault.at : (fault.until ?? Infinity);
     const next = this.fired.find((other) => this.faults[other]!.kind === kind && this.faults[other]!.at > endMicros);
-    const effects = next === undefined ? this.#world.effectsOf(kind) : this.#effectsAtStart[next]!;
+    const effects = next === undefined ? this.#world.results.tally.effectsOf(kind) : this.#effectsAtStart[next]!;
     return effects > this.#effectsAtStart[position]! ? 'effective' : 'idle';
   }
 
@@ -258,7 +258,7 @@ export class FaultController {
     const node = resolver(this.#world.view);
     if (node !== undefined) checkNode(node, this.#world.nodes.length);
     if (!this.#world.nodes.some(({ name }) => name === role))
-      this.#world.sometimes((node === undefined ? UNPLAYED_ROLE : PLAYED_ROLE) + role);
+      this.#world.results.tally.sometimes((node === undefined ? UNPLAYED_ROLE : PLAYED_ROLE) + role);
     return node;
   }
 

@@ -102,7 +102,8 @@ export class RoundController {
 
   /** Starts the next fault round if it is due. `node` is the node that handled the event, or -1. */
   afterEvent(node: NodeId): void {
-    const { nowMicros, faults, history, findings, view } = this.#world;
+    const { nowMicros, faults, history, view } = this.#world;
+    const { findings } = this.#world.results;
     const isOver =
       nowMicros >= this.#endMicros || faults.core !== null || this.#round > (this.#rounds.count ?? Infinity);
     if (isOver) return;
@@ -116,7 +117,8 @@ export class RoundController {
 
   /** Returns the server to target in the next round of faults, or undefined if it isn't time for a new round yet. */
   #findStarter(node: NodeId): NodeId | undefined {
-    const { nodes, nowMicros, findings, view } = this.#world;
+    const { nodes, nowMicros, view } = this.#world;
+    const { findings } = this.#world.results;
     const { firstNode } = this.#rounds;
     if (this.#round === 0 && firstNode !== undefined && this.#servers.has(firstNode)) return firstNode;
     const server = this.#servers.get(node);

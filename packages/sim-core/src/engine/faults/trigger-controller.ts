@@ -57,7 +57,7 @@ export class TriggerController {
       if (problem !== undefined) throw new ContractError(problem);
       this.#checkNames(trigger, where, spec);
       this.#addWatches(trigger, where, spec);
-      if (trigger.isOptional !== true) world.tally.countCheck(TRIGGER_CHECK + trigger.when, 0);
+      if (trigger.isOptional !== true) world.results.tally.countCheck(TRIGGER_CHECK + trigger.when, 0);
     }
   }
 
@@ -155,8 +155,8 @@ export class TriggerController {
     const hasEnd = until < Infinity && this.#kinds.get(trigger.fault.kind)!.isMomentary !== true;
     this.#added.push(faults.add({ ...this.#resolveTargets(trigger, node, random), at, ...(hasEnd && { until }) }));
     this.#lastStartMicros = at;
-    if (trigger.isOptional !== true) this.#world.tally.countCheck(TRIGGER_CHECK + trigger.when);
-    this.#world.sometimes(`trigger/${trigger.when}`);
+    if (trigger.isOptional !== true) this.#world.results.tally.countCheck(TRIGGER_CHECK + trigger.when);
+    this.#world.results.tally.sometimes(`trigger/${trigger.when}`);
   }
 
   /**

@@ -28,7 +28,7 @@ export interface StuckEvent {
   readonly rule: StuckRequests;
 }
 
-type WorldContext = Pick<World, 'queue' | 'nowMicros' | 'network' | 'streams' | 'faults' | 'sometimes'>;
+type WorldContext = Pick<World, 'queue' | 'nowMicros' | 'network' | 'streams' | 'faults' | 'results'>;
 
 export class Admission {
   readonly #world: WorldContext;
@@ -51,7 +51,7 @@ export class Admission {
       const rule = node.stuckRequests.find((each) => isStuck(each, node, source, code));
       if (rule !== undefined) {
         node.stuckEvents.push({ event: this.#poppedEvent(), rule });
-        this.#world.sometimes('effect/gray-failure');
+        this.#world.results.tally.sometimes('effect/gray-failure');
         return false;
       }
     }
@@ -60,7 +60,8 @@ export class Admission {
     const dropped = work.add(this.#poppedEvent());
     if (dropped !== undefined) this.#drop(node, dropped, 'overload');
     this.startWork(node);
-    if (work.isUnderFaults) for (const kind of work.faultsInEffect()) this.#world.sometimes(`effect/${kind}`);
+    if (work.isUnderFaults)
+      for (const kind of work.faultsInEffect()) this.#world.results.tally.sometimes(`effect/${kind}`);
     return false;
   }
 
@@ -83,7 +84,7 @@ export class Admission {
     const changes = node.late.drawChanges(streams.stream(`late-delivery/${node.name}`));
     if (changes === 0) return false;
     node.late.hold(this.#poppedEvent(), changes);
-    this.#world.sometimes('effect/late-delivery');
+    this.#world.results.tally.sometimes('effect/late-delivery');
     network.trace?.add('hold', source, node.id, payload as Typed);
     return true;
   }
@@ -94,7 +95,7 @@ export class Admission {
       return;
     }
     node.parked.push(event);
-    this.#world.sometimes('effect/pause');
+    this.#world.results.tally.sometimes('effect/pause');
   }
 
   /**
@@ -117,7 +118,7 @@ export class Admission {
   }
 
   #drop(node: SimNode, { source, payload }: ParkedEvent, reason: 'overload' | 'stuck'): void {
-    this.#world.sometimes(`load/${reason}`);
+    this.#world.results.tally.sometimes(`load/${reason}`);
     this.#world.network.trace?.onDrop(source, node.id, payload as Typed, reason);
   }
 

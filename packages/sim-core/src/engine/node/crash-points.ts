@@ -91,7 +91,7 @@ function crashHere(node: SimNode, world: World): void {
   for (const { label, order, left } of node.armedCrashes) {
     if (left > 0) continue;
     world.tracer?.within('crash-point', { node: node.name, type: order.point });
-    world.sometimes('effect/crash-at');
+    world.results.tally.sometimes('effect/crash-at');
     beginOutageFor(label, node, order.loss ?? 'power', world);
   }
   node.armedCrashes = node.armedCrashes.filter(({ left }) => left > 0);

@@ -195,38 +195,40 @@ class HostProbe implements RuntimeProbe {
   }
 
   always(condition: boolean, name: string, expected: string, seen: string, about?: readonly TraceFact[]): void {
-    const { tally } = this.#world;
+    const { tally } = this.#world.results;
     // Some code only calls `always` on failure, so passing runs never list that check (see `Failure.isCheckListed`).
     if (condition === true || tally.checks.has(name)) tally.countCheck(name);
     if (condition === true && typeof name === 'string') return;
     // oxlint-disable-next-line typescript/unbound-method -- not called: marks where the stack trace starts
     const wrong = readAlways(condition, name, seen, () => rememberCaller(this.always)());
     if (wrong === undefined) return;
-    const { findings } = this.#world;
+    const { findings } = this.#world.results;
     if (!findings.isChecked(name, this.#node.id)) findings.ignore(name, wrong, this.#node.id);
-    else this.#world.violation(name, expected ?? name, wrong, [this.#node.id], about ? { about } : {});
+    else this.#world.results.findings.violation(name, expected ?? name, wrong, [this.#node.id], about ? { about } : {});
   }
 
   declareCheck(name: string): void {
-    this.#world.tally.countCheck(name, 0);
+    this.#world.results.tally.countCheck(name, 0);
   }
 
   report(finding: RuleFinding): void {
-    const { findings, eventCount, nowMicros } = this.#world;
+    const { eventCount, nowMicros } = this.#world;
+    const { findings } = this.#world.results;
     findings.add(finding, this.#node.id, { eventIndex: eventCount, atMicros: nowMicros });
   }
 
   giveUp(property: string, reason: string): void {
-    this.#world.giveUp(property, reason);
+    this.#world.results.findings.giveUp(property, reason);
   }
 
   count(counts: AddedCounts): void {
-    const { tally } = this.#world;
+    const { tally } = this.#world.results;
     tally.added = addCounts(tally.added, counts);
   }
 
   countRequest(target: NodeId | string): (outcome: string) => void {
-    const { tally, nodes } = this.#world;
+    const { nodes } = this.#world;
+    const { tally } = this.#world.results;
     return tally.countRequest(this.#node.id, typeof target === 'string' ? target : nodes[target]!.program.kind);
   }
 
@@ -240,11 +242,11 @@ class HostProbe implements RuntimeProbe {
   }
 
   countWork(events: number): void {
-    this.#world.tally.extraWork += events;
+    this.#world.results.tally.extraWork += events;
   }
 
   countAction(): void {
-    increase(this.#world.tally.actions, this.#node.id);
+    increase(this.#world.results.tally.actions, this.#node.id);
   }
 
   lookUp(node: NodeId): ReturnType<RuntimeProbe['lookUp']> {
@@ -308,7 +310,7 @@ class HostProbe implements RuntimeProbe {
   }
 
   sometimes(name: string): void {
-    this.#world.sometimes(name);
+    this.#world.results.tally.sometimes(name);
   }
 
   note(text: string | (() => string), isDetail = false): void {
@@ -326,17 +328,17 @@ class HostProbe implements RuntimeProbe {
   }
 
   maskSecrets(variables: Variables): <T>(value: T) => T {
-    const { secrets } = this.#world;
+    const { secrets } = this.#world.results;
     secrets.texts?.watch(this.#node.name, variables);
     return secrets.mask;
   }
 
   noteSecret(value: string): void {
-    this.#world.secrets.texts?.add(value);
+    this.#world.results.secrets.texts?.add(value);
   }
 
   searchForSecrets(text: string): void {
-    this.#world.secrets.texts?.search(text);
+    this.#world.results.secrets.texts?.search(text);
   }
 }
 

@@ -96,7 +96,7 @@ export function endProgram(node: SimNode, world: World, reason: ProgramEnd): voi
     ? { type: 'exit', code: reason.code }
     : { type: 'disk-error', message: reason.message };
   world.tracer?.within('exit', { node: node.name, fact });
-  world.sometimes(isExit ? 'node/exited' : 'node/stopped-by-disk-error');
+  world.results.tally.sometimes(isExit ? 'node/exited' : 'node/stopped-by-disk-error');
   const isReplaced = node.replacement?.phase === 'stopping';
   if (isExit && reason.code === 0) endProcess(node, world);
   else killProcess(node, world);

@@ -104,7 +104,7 @@ export class SimNode {
       scheduleReadEnd: (timer, delay) => void this.host.scheduleReadEnd(timer, delay),
       isSeenByProgram: () => world.isInHandler,
       stream: (kind) => streams.stream(`disk-faults/${kind}/${name}`),
-      hadEffect: (kind) => world.countEffect(kind),
+      hadEffect: (kind) => world.results.tally.countEffect(kind),
     };
     this.id = id;
     this.name = name;

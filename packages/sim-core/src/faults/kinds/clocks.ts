@@ -273,7 +273,7 @@ const startDate: FaultDefinition<StartDateFault> = {
     const date = new Date(dateMillis).toISOString();
     return `the run starts at ${date}${reason === undefined ? '' : `, ${reason}`}`;
   },
-  begin: (_fault, _nodes, world) => world.sometimes('effect/start-date'),
+  begin: (_fault, _nodes, world) => world.results.tally.sometimes('effect/start-date'),
 };
 
 export const CLOCK_KINDS = [

@@ -97,7 +97,8 @@ const idleDrop: FaultDefinition<IdleDropFault> = {
     const idle = { peers: peers as readonly NodeId[], idleMicros, resets };
     for (const id of nodes as readonly NodeId[]) {
       const { isUp, nodeKind, state } = world.nodes[id]!;
-      if (isUp && nodeKind.dropIdleConnections?.(state, idle) === true) world.sometimes('effect/idle-drop');
+      if (isUp && nodeKind.dropIdleConnections?.(state, idle) === true)
+        world.results.tally.sometimes('effect/idle-drop');
     }
   },
 };

@@ -294,7 +294,7 @@ export function findUnknownVersion(targets: readonly Target[], version: string, 
 function restartAsWanted(node: SimNode, loss: CrashLoss, world: World): void {
   // A role may have been resolved to a node without this version.
   if (!node.setVersion(node.wantedVersion)) {
-    world.sometimes('fault/restart-as-found-no-version');
+    world.results.tally.sometimes('fault/restart-as-found-no-version');
     return;
   }
   beginOutage(node, loss, world);

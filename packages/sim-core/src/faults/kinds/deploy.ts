@@ -98,7 +98,7 @@ function advance(node: SimNode, world: World): boolean {
   const replacement = node.replacement!;
   if (replacement.phase === 'leaving' && node.isUp) {
     replacement.phase = 'stopping';
-    world.sometimes('effect/deploy');
+    world.results.tally.sometimes('effect/deploy');
     node.nodeKind.askToStop!(node.state);
   } else if (replacement.phase === 'stopping') {
     if (world.nowMicros >= replacement.killAtMicros) kill(node, world);
@@ -113,7 +113,7 @@ function kill(node: SimNode, world: World): void {
     node: node.name,
     data: 'is still running at the end of its grace period, so it gets SIGKILL',
   });
-  world.sometimes('fault/deploy-had-to-kill');
+  world.results.tally.sometimes('fault/deploy-had-to-kill');
   killProcess(node, world);
   endOutage(node, world);
 }

@@ -27,7 +27,7 @@ function damageAtRest<F extends AnyFault>(
       for (const { disk, name } of nodes) {
         const stream = world.streams.stream(`fault/${kind}/${name}/${fault.at}`);
         const isHit = damage(disk, fault, world.faults.labelOf(fault), stream);
-        world.sometimes(isHit ? `effect/${kind}` : `fault/${kind}-found-nothing`);
+        world.results.tally.sometimes(isHit ? `effect/${kind}` : `fault/${kind}-found-nothing`);
       }
     },
     end(fault, nodes, world) {
@@ -192,7 +192,7 @@ const rollbackDisk: FaultDefinition<RollbackDiskFault> = {
   },
   end(fault, nodes, world) {
     const label = world.faults.labelOf(fault);
-    for (const { disk } of nodes) if (disk.rollBack(label)) world.sometimes('effect/rollback-disk');
+    for (const { disk } of nodes) if (disk.rollBack(label)) world.results.tally.sometimes('effect/rollback-disk');
   },
   heal() {
     // Skip the rollback. The disk is still intact, so there is nothing to repair.
@@ -216,7 +216,7 @@ const wipeDisk: FaultDefinition<WipeDiskFault> = {
   isMomentary: true,
   begin(_fault, nodes, world) {
     for (const { disk } of nodes) {
-      if (disk.usedBytes > 0) world.sometimes('effect/wipe-disk');
+      if (disk.usedBytes > 0) world.results.tally.sometimes('effect/wipe-disk');
       disk.wipe();
     }
   },

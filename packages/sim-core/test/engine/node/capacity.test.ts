@@ -62,7 +62,7 @@ describe('a node with limited capacity', () => {
     const world = worldWith({ queueLimit: 2, dropPolicy });
     burst(world, 0, 6);
     world.runUntil(100_000);
-    expect([texts(world), world.coverage.get('load/overload')]).toEqual([kept, 3]);
+    expect([texts(world), world.results.tally.coverage.get('load/overload')]).toEqual([kept, 3]);
   });
 
   it('drops each message with the same probability under the random policy', () => {

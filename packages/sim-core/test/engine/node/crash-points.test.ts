@@ -56,7 +56,7 @@ describe.each([
   ] as const)('%s, occurrence %i, keeps only the earlier sends', (point, occurrence, [second, first]) => {
     const world = run({ point, occurrence } as Partial<Fault>, { immer });
     expect([notes(world, 0), notes(world, 2)]).toEqual([second === 1 ? ['second'] : [], first === 1 ? ['first'] : []]);
-    expect([world.view.isUp(1), world.coverage.get('effect/crash-at')]).toEqual([false, 1]);
+    expect([world.view.isUp(1), world.results.tally.coverage.get('effect/crash-at')]).toEqual([false, 1]);
   });
 
   it.each([
@@ -255,7 +255,7 @@ describe('two crash points on one node', () => {
     ping(30_000);
     expect([world.view.isUp(1), notes(world, 2), notes(world, 0)]).toEqual([true, ['first'], ['second']]);
     ping(40_000);
-    expect([world.view.isUp(1), world.coverage.get('effect/crash-at')]).toEqual([false, 2]);
+    expect([world.view.isUp(1), world.results.tally.coverage.get('effect/crash-at')]).toEqual([false, 2]);
     world.runUntil(90_000);
     expect([world.view.isUp(1), world.view.bootCountOf(1)]).toEqual([true, 3]);
   });
