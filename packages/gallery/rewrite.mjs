@@ -32,7 +32,7 @@ function readJson(file) {
 /** Fuzzes until a seed violates `property`, or any property for a new entry. Returns the failure file. */
 function findFailure(id, property, folder) {
   console.log(`searching for ${id}`);
-  for (let first = 0; first < MAX_SEEDS; ) {
+  for (let first = 0; first < MAX_SEEDS;) {
     const options = ['--bail', '--no-shrink', '--workers=1', `--out=${path.join(folder, String(first))}`];
     const { failures } = resultOf('fuzz', id, `--seeds=${first}..${MAX_SEEDS}`, ...options);
     const found = failures.find((failure) => failure.property === (property ?? failure.property));

@@ -54,7 +54,8 @@ describe('the service zoo', () => {
   it.for(bugs)('finds $name', async ({ name, control, properties, server, needsNoFault }, context) => {
     if (server !== undefined) NEEDS[server](context);
     await seeds.replay(context, name, {
-      isShownBy: async (seed) => (await run(name, seed)).violations.some(({ property }) => properties.includes(property)),
+      isShownBy: async (seed) =>
+        (await run(name, seed)).violations.some(({ property }) => properties.includes(property)),
       candidates: () => [...(needsNoFault === true ? [NO_FAULTS] : []), ...seedsBelow(MAX_SEEDS)],
       controlOf: (seed) => run(control, seed),
     });

@@ -14,7 +14,9 @@ Results are only checked against docs/internals/stories.md, or written to it, wh
 const PAGE = new URL('../../../../docs/internals/stories.md', import.meta.url);
 const MAX_MEDIAN_LINES = 25;
 
-const options = readArguments(USAGE, { write: { default: false, describe: 'update the results, for `npm run rewrite`' } });
+const options = readArguments(USAGE, {
+  write: { default: false, describe: 'update the results, for `npm run rewrite`' },
+});
 const groups = Object.entries(MISTAKES);
 /** Whether a group of bugs is reserved for evaluation. We only print its totals, so nobody tunes barksim on it. */
 const isHeldOut = (group: string): boolean => group.startsWith('held-out');

@@ -43,11 +43,7 @@ These bugs break a rule but can't do harm. The reasons come from reading the cod
 |---|---|
 ${HARMLESS_BUGS.map(({ bugs, reason }) => `| ${bugs.join(', ')} | ${reason} |`).join('\n')}`;
 
-export function knownBugsPage(
-  swarms: readonly Scenario[],
-  seeds: FailingSeeds,
-  harms: KnownHarms,
-): string {
+export function knownBugsPage(swarms: readonly Scenario[], seeds: FailingSeeds, harms: KnownHarms): string {
   const sections = swarms.map(({ name, bugs }) =>
     [
       `## ${name}`,
