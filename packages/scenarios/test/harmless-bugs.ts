@@ -106,7 +106,7 @@ export const HARMLESS_BUGS: readonly { readonly bugs: readonly string[]; readonl
     reason: 'The request is refused, and the client does not treat it as a success.',
   },
   {
-    bugs: ['R54', 'N14'],
+    bugs: ['R54', 'R62', 'N14'],
     reason: 'This only costs bandwidth, memory or disk space.',
   },
   {

@@ -79,7 +79,7 @@ export const DEFAULT_RAFT_OPTIONS: RaftOptions = {
   heartbeatMicros: 50 * MILLISECOND,
   maxEntriesPerMessage: 32,
   maxInflightEntries: 128,
-  maxInflightMessages: 0,
+  maxInflightMessages: 4,
   maxUncommittedEntries: 1_000,
   snapshotAfterEntries: 100,
   trailingEntries: 32,

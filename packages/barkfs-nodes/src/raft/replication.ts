@@ -252,8 +252,8 @@ export function onSnapshotReply(
 function onMatch(core: RaftCore, state: RaftState, peer: NodeId, acknowledged: number, host: RaftHost): void {
   const before = state.matchIndex[peer]!;
   const match = core.rules.matchIndexAfter(state, peer, acknowledged);
-  // Do not send another snapshot for each duplicate ack.
-  if (match === before && state.mode[peer] === 'snapshot') return;
+  // An outdated ack must not end a probe and resend the window, and a duplicate must not send another snapshot.
+  if (match === before && (acknowledged < before || state.mode[peer] === 'snapshot')) return;
   state.matchIndex[peer] = match;
   const inflight = state.inflight[peer]!;
   // Avoid `splice`, which would allocate an array for the removed items.

@@ -193,7 +193,7 @@ const sentBefore = (node: RaftNode): number[] =>
   node.sentTo(1, 'append-entries').map(({ prevLogIndex }) => prevLogIndex);
 
 describe('the limit on unacknowledged messages (`Inflights` in etcd)', () => {
-  it('is off by default', () => {
+  it('is off if it is 0', () => {
     const node = leadingWithWindow(0);
     node.receive(1, accepted(2, 0, 0));
     expect(sentBefore(node)).toEqual([0, 1, 2, 3, 4]);

@@ -31,6 +31,7 @@ const RAFT_OPTION_NAMES = [
   'electionTimeoutMaxMicros',
   'heartbeatMicros',
   'maxEntriesPerMessage',
+  'maxInflightMessages',
   'snapshotAfterEntries',
   'trailingEntries',
   'snapshotChunkBytes',

@@ -5,7 +5,7 @@ import { raftKit } from '@barksim/authoring/raft';
 import { makeKeyValueClient, makeRaftProgram, raftOperator, type RaftOptions } from '@barksim/barkfs-nodes/raft';
 import type { ClusterOptions } from '../cluster-options.ts';
 import { checkCounts } from '../count-limit.ts';
-import { raftDeadlines, stableFromMicros } from './deadlines.ts';
+import { endOfTransfers, raftDeadlines, stableFromMicros } from './deadlines.ts';
 import { raftLiveness } from './liveness.ts';
 import { ExtensionObserver } from './properties/extension-observer.ts';
 import { observeHarm, RAFT_HARMS } from './properties/harm-observer.ts';
@@ -57,7 +57,7 @@ export function raftNodes({ raft, clientCount, operators, clocks, capacity, ...s
     }),
     c: group(client, {
       count: clientCount,
-      options: (slot) => ({ ...settings.client, serverCount, slot }),
+      options: (slot) => ({ ...settings.client, ...endOfTransfers(settings), serverCount, slot }),
       clock,
       narrator: { operation: describeCommand },
     }),

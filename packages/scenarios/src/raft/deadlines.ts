@@ -1,5 +1,5 @@
 /** Checks progress at the end of a Raft run, after all faults have ended. */
-import type { KeyValueClientState, RaftState } from '@barksim/barkfs-nodes/raft';
+import type { KeyValueClientOptions, KeyValueClientState, RaftState } from '@barksim/barkfs-nodes/raft';
 import { at, formatMicros, type Check, type Micros, type NodeId } from '@barksim/authoring';
 import type { DelayShape, NetworkOptions, WorldView } from '@barksim/authoring/protocols';
 import { hasLostQuorum } from './properties/observed/disk-state.ts';
@@ -50,6 +50,18 @@ export function findSilentClient(view: WorldView, clients: readonly NodeId[], bo
       return `${view.nameOf(client)} has received no reply for ${formatMicros(silentMicros)} by its own clock`;
   }
   return undefined;
+}
+
+/**
+ * Returns the client option that ends leadership transfers. Each new leader starts a snapshot over, so a follower only
+ * catches up if one leader stays long enough. Transfers outlast the faults a little, because some of their checks only
+ * run once faults have stopped.
+ */
+export function endOfTransfers(
+  settings: Pick<RaftSettings, 'quietFromMicros' | 'progressBoundMicros'>,
+): Pick<KeyValueClientOptions, 'transfersUntilMicros'> {
+  const { quietFromMicros, progressBoundMicros } = settings;
+  return quietFromMicros === null ? {} : { transfersUntilMicros: quietFromMicros + progressBoundMicros / 4 };
 }
 
 /**

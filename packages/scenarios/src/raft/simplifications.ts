@@ -50,7 +50,7 @@ export const raftSimplifications: readonly Simplification<RaftSettings>[] = simp
   }),
   raft({ snapshotAfterEntries: 1_000 }),
   raft({ snapshotChunkBytes: 0 }),
-  raft({ maxEntriesPerMessage: 32, maxInflightEntries: 128, maxInflightMessages: 0, maxUncommittedEntries: 1_000 }),
+  raft({ maxEntriesPerMessage: 32, maxInflightEntries: 128, maxInflightMessages: 4, maxUncommittedEntries: 1_000 }),
   // Some bugs take fewer entries to reproduce if the entries arrive one at a time.
   raft({ maxEntriesPerMessage: 1, maxInflightEntries: 1 }),
   raft({ readMode: 'read-index', followerReads: false }),

@@ -204,6 +204,15 @@ describe(`${names.STANDS_IN_TIME}`, () => {
     }
     expect(cluster.properties).toEqual(isRight ? [] : [names.STANDS_IN_TIME]);
   });
+
+  it("a slow follower isn't overdue while its timeout waits behind other events", () => {
+    const cluster = withOptions({ checkQuorum: true });
+    for (const timeout of [1, 2, 3]) {
+      cluster.clockMicros = cluster.nowMicros = cluster.timerDelayedAtMicros = timeout * MAX;
+      cluster.send(0, 1, { type: 'vote', term: 0, granted: false, requestTerm: -1 });
+    }
+    expect(cluster.properties).toEqual([]);
+  });
 });
 
 describe('leases', () => {

@@ -57,6 +57,8 @@ export class FakeCluster {
   readonly down = new Set<NodeId>();
   /** The time on every node's wall clock and monotonic clock. */
   clockMicros = 0;
+  /** When a timer last had to wait behind other events, on any node. */
+  timerDelayedAtMicros = 0;
   /** The two clients' states. Both start out idle. */
   readonly clients: Pick<KeyValueClientState, 'isDirect' | 'command' | 'session' | 'sequence'>[] = [
     { isDirect: false, command: null, session: 1, sequence: 0 },
@@ -200,7 +202,7 @@ class FakeView implements WorldView {
   }
 
   lastTimerDelayOf(): number {
-    return 0;
+    return this.#cluster.timerDelayedAtMicros;
   }
 
   isPaused(): boolean {

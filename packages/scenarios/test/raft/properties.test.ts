@@ -49,6 +49,35 @@ describe('once faults have stopped', () => {
     expect(cluster.violations[0]!.seen).toMatch(/rejected entries 51 times in a row/);
   });
 
+  it(`${names.NO_LIVELOCK}: a follower may reject entries as long as it accepts snapshot chunks`, () => {
+    for (const [nextOffset, found] of [
+      [6, undefined],
+      [0, names.NO_LIVELOCK],
+    ] as const) {
+      const cluster = quiet();
+      for (let count = 0; count < 60; count += 1) {
+        cluster.nowMicros += 10;
+        cluster.send(3, 0, refusal);
+        cluster.send(3, 0, { type: 'snapshot-chunk-reply', term: 1, offset: 3, nextOffset });
+      }
+      expect(cluster.properties[0]).toBe(found);
+    }
+  });
+
+  it.each<[string, (sent: number) => number, boolean]>([
+    ['one entry for every 8 messages', (sent) => Math.floor(sent / 8), true],
+    ['one entry for every 50 messages', (sent) => Math.floor(sent / 50), false],
+    ['many entries, and then none', (sent) => Math.min(sent, 500), false],
+    ['the same entries again after losing them', (sent) => sent % 500, true],
+  ])(`${names.BOUNDED_RESENDS}: a follower acknowledges %s`, (_, matchAfter, isRight) => {
+    const cluster = quiet();
+    for (let sent = 0; sent < 1_000; sent += 1) {
+      cluster.states[0]!.matchIndex[3] = matchAfter(sent);
+      cluster.send(0, 3, { type: 'append-entries', term: 1, entries: [noOp(1)] });
+    }
+    expect(cluster.properties[0]).toBe(isRight ? undefined : names.BOUNDED_RESENDS);
+  });
+
   it(`${names.NO_LIVELOCK}: a follower keeps receiving snapshots but never installs one`, () => {
     const cluster = quiet();
     const snapshot = { lastIndex: 1, lastTerm: 1 };

@@ -23,6 +23,8 @@ export interface KeyValueClientOptions {
   readonly anyServerPpm: number;
   /** Probability that the client requests a leadership transfer before an operation. */
   readonly transferPpm: number;
+  /** When the client stops requesting transfers, on its monotonic clock. By default, it never stops. */
+  readonly transfersUntilMicros?: Micros;
   /** Number of attempts before the client gives up on an operation, or 0 to retry forever. */
   readonly giveUpAfterTries: number;
   /** Whether the client opens sessions explicitly. Needed if servers have a `sessionLimit` (Raft dissertation 6.3). */

@@ -165,8 +165,9 @@ function openSession(state: KeyValueClientState, host: ClientHost): void {
 }
 
 function begin(state: KeyValueClientState, host: ClientHost): void {
-  const { transferPpm } = state.options;
-  if (transferPpm > 0 && host.random.chance(transferPpm)) requestTransfer(state, host);
+  const { transferPpm, transfersUntilMicros = Infinity } = state.options;
+  const mayTransfer = transferPpm > 0 && host.clock.monotonic() < transfersUntilMicros;
+  if (mayTransfer && host.random.chance(transferPpm)) requestTransfer(state, host);
   state.sequence += 1;
   const command = chooseCommand(state, host);
   state.command = command;

@@ -152,6 +152,11 @@ describe('a key-value client', () => {
     expect(client.host.sent[0]).toMatchObject({ to: 2, message: { type: 'transfer-leadership', target: 2 } });
     expect(client.host.sent).toHaveLength(2);
   });
+
+  it('stops requesting transfers at `transfersUntilMicros`', () => {
+    const client = asking({ transferPpm: 1_000_000, transfersUntilMicros: 0 });
+    expect(client.host.sent).toMatchObject([{ message: { type: 'client-request' } }]);
+  });
 });
 
 describe('a client with a session limit (dissertation 6.3)', () => {

@@ -1,6 +1,6 @@
 /**
  * A manually driven Raft cluster that prints every step. Nothing happens until a command fires a timer, sends a
- * request, or delivers or drops a message. Disks are synced after every handler.
+ * request, or delivers, delays or drops a message. Disks are synced after every handler.
  */
 import type { NodeId } from '@barksim/sim-core';
 import { ScriptedHost } from '@barksim/sim-core/testing';
@@ -47,6 +47,7 @@ export class TraceCluster {
     const node = this.#nodes[numberOf(args.get('node')?.[0])];
     if (name === 'cluster') this.#create(args, input);
     else if (name === 'deliver') this.#deliver(linkFilter(args), Number(args.get('count')?.[0] ?? Infinity));
+    else if (name === 'delay') this.#delay(linkFilter(args));
     else if (name === 'drop') this.#drop(linkFilter(args));
     else if (name === 'state') this.#nodes.forEach((each) => this.#lines.push(describeNode(each)));
     else if (node === undefined) throw new Error(`'${name}' needs node=n1 to n${this.#nodes.length}`);
@@ -145,6 +146,14 @@ export class TraceCluster {
       else if (node !== undefined)
         this.#lines.push(`${nameOf(to)} <- ${nameOf(from)}  ${describe(message)}  lost: ${nameOf(to)} is down`);
     }
+  }
+
+  /** Moves the first matching message behind all others in flight. */
+  #delay(matches: (message: InFlight) => boolean): void {
+    const first = this.#inFlight.find(matches);
+    if (first === undefined) return;
+    this.#inFlight = [...this.#inFlight.filter((each) => each !== first), first];
+    this.#lines.push(`${nameOf(first.from)} -> ${nameOf(first.to)}  ${describe(first.message)}  delayed`);
   }
 
   #drop(matches: (message: InFlight) => boolean): void {

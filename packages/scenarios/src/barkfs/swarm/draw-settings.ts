@@ -59,7 +59,7 @@ export function drawSettings(random: RandomStream): BarkfsSettings {
       trailingEntries: random.pick([0, 8, 32]),
       snapshotChunkBytes: random.pick([0, 200]),
       snapshotPieceItems: random.pick([4, 1_000]),
-      maxInflightMessages: random.pick([0, 1]),
+      maxInflightMessages: random.pick([4, 1]),
       ...drawReadMode(random),
     },
     network: { defaults: drawLink(random) },

@@ -31,7 +31,13 @@ import {
   checkTargetIsVoter,
 } from './elections/transfer-checks.ts';
 import { checkFinalLiveness, checkNoLivelock, checkStableLeader } from './liveness-checks.ts';
-import { checkBatchSize, checkCommitsAsTold, checkFirstProbe, checkWindows } from './log/append-entries-checks.ts';
+import {
+  checkBatchSize,
+  checkCommitsAsTold,
+  checkFirstProbe,
+  checkResends,
+  checkWindows,
+} from './log/append-entries-checks.ts';
 import { advanceReference, checkApplied, checkFinalStore, checkRestoredStore } from './log/apply-checks.ts';
 import { checkCompactedOnDisk, checkSnapshotBeforeCompaction, checkTruncatedOnDisk } from './log/compaction-checks.ts';
 import { checkFirstHeartbeats, checkLeaderDuties } from './log/leader-duty-checks.ts';
@@ -335,6 +341,7 @@ export class ExtensionObserver implements Observer {
 
   #onAppendEntries(from: NodeId, to: NodeId, count: number): void {
     if (count > 0) checkBatchSize(from, to, count, this.#view, this.#report);
+    if (count > 0 && this.#memory.isQuiet) checkResends(this.#eventOn(from), to);
     if (count > 0 || this.#memory.isQuiet) this.#sent.addEntries(from, to, count);
   }
 

@@ -34,6 +34,9 @@ export function checkNoLivelock(run: RaftRun, from: NodeId, to: NodeId, message:
     case 'install-snapshot':
       onRepeated(run, run.memory.snapshots[to]!, to, 'received a snapshot');
       break;
+    case 'snapshot-chunk-reply':
+      if (message.nextOffset > message.offset) onAccepted(run, from);
+      break;
     case 'snapshot-reply':
       if (message.matchIndex > 0) onAccepted(run, from);
       break;

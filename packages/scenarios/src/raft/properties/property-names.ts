@@ -156,6 +156,8 @@ export const JOINT_LEFT = 'raft/L6-joint-left';
 export const NEW_VOTER_CAUGHT_UP = 'raft/L6-new-voter-caught-up';
 /** A leader respects its limits on batch size and on entries and messages in flight (etcd's Inflights). */
 export const BOUNDED_WINDOW = 'raft/L7-bounded-window';
+/** Once faults have stopped, catching up a follower doesn't take far more messages than it has missing entries. */
+export const BOUNDED_RESENDS = 'raft/L7-bounded-resends';
 /** A node removes compacted entries from its disk (§7). */
 export const COMPACTED_ON_DISK = 'raft/L7-compacted-on-disk';
 /** A log never grows longer than the snapshot and uncommitted-entry limits allow (chapter 5.1). */

@@ -8,6 +8,7 @@ import type { QuorumContact } from './elections/quorum-contact-checks.ts';
 import { NO_REPLY_DUE } from './elections/term-checks.ts';
 import type { ExtensionOptions } from './extension-observer.ts';
 import type { Repetition } from './liveness-checks.ts';
+import type { CatchUp } from './log/append-entries-checks.ts';
 import type { HeartbeatInterval } from './log/leader-duty-checks.ts';
 import type { NodeMembership } from './membership/membership-checks.ts';
 import { newWatchedNode } from './observed/watched-node.ts';
@@ -69,6 +70,7 @@ export function newRunMemory({ clusterSize, spareCount, sessions }: ExtensionOpt
     /** The AppendEntries that each node has rejected and the snapshots it was sent, since it last accepted either. */
     rejections: perNode<Repetition>(() => ({ count: 0, sinceMicros: 0 })),
     snapshots: perNode<Repetition>(() => ({ count: 0, sinceMicros: 0 })),
+    catchUps: perNode<CatchUp>(() => ({ term: 0, fromIndex: 0, messages: 0 })),
     /** The term of the leader that is expected to stay in power, or -1. */
     stableTerm: -1,
   };

@@ -169,12 +169,12 @@ const MEDIUM_QUEUE = 200;
 /** Draws the flow control limits, and whether log compaction waits for the snapshot to be durable. */
 function drawFlow(random: RandomStream, settings: RaftSettings): RaftSettings {
   const { raft, clientCount } = settings;
-  const maxInflightMessages = random.pick([0, 0, 0, 1, 2, 8]);
+  const maxInflightMessages = random.pick([4, 4, 4, 1, 2, 8]);
   // Leave room for one operation and one retry per client, or a client could starve.
   const shortQueue = Math.max(4, 2 * clientCount);
   let maxUncommittedEntries = random.pick([raft.maxUncommittedEntries, raft.maxUncommittedEntries, shortQueue]);
-  // Retries would fill a long queue faster than a narrow window drains it. A message limit of 0 means none.
-  const window = Math.min(raft.maxInflightEntries, (maxInflightMessages || Infinity) * raft.maxEntriesPerMessage);
+  // Retries would fill a long queue faster than a narrow window drains it.
+  const window = Math.min(raft.maxInflightEntries, maxInflightMessages * raft.maxEntriesPerMessage);
   if (window <= NARROW_WINDOW) maxUncommittedEntries = shortQueue;
   else if (window <= MEDIUM_WINDOW) maxUncommittedEntries = Math.min(maxUncommittedEntries, MEDIUM_QUEUE);
   const awaitsDurableSnapshots = random.chance(500_000);

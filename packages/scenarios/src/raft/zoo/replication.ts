@@ -4,6 +4,7 @@ import { correctRaftRules } from '@barksim/barkfs-nodes/raft';
 import { changesSent } from '../../wrappers.ts';
 import {
   ANSWERS_OF_THIS_SESSION,
+  BOUNDED_RESENDS,
   BOUNDED_WINDOW,
   CORE_CONVERGES,
   LEADER_ELECTED,
@@ -239,5 +240,18 @@ export const replicationBugs: readonly PlantedRaftBug[] = [
         return maxInflightMessages > 0 && state.inflight[peer]!.length >= maxInflightMessages - 1;
       },
     },
+  }),
+  raftBug({
+    id: 'R62',
+    summary: 'a leader has no batching or flow control, so every reordered message makes it resend its whole backlog',
+    source: 'a resend storm in an earlier version of this Raft',
+    expectedProperties: [BOUNDED_RESENDS],
+    needs: ['partition', 'reordering'],
+    // Unlike R54, this leader respects its own limits, so only the wasted messages give it away.
+    wrap: (program) => ({
+      ...program,
+      start: (host, options) =>
+        program.start(host, { ...options, maxEntriesPerMessage: 1, maxInflightEntries: 1_000, maxInflightMessages: 0 }),
+    }),
   }),
 ];

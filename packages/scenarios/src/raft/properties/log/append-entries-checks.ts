@@ -2,9 +2,23 @@
 import type { RaftState } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import type { Reporter, WorldView } from '@barksim/authoring/protocols';
-import { BOUNDED_WINDOW, COMMITS_AS_TOLD, PROBES_END_OF_LOG } from '../property-names.ts';
+import { BOUNDED_RESENDS, BOUNDED_WINDOW, COMMITS_AS_TOLD, PROBES_END_OF_LOG } from '../property-names.ts';
 import { messageOf, type RaftEvent } from '../observed/raft-event.ts';
 import { watchedLastIndex } from '../observed/watched-node.ts';
+
+/**
+ * A leader may send this many messages for each entry that a follower acknowledges, plus the spare ones. One lost or
+ * overtaken message wastes those behind it, and that can happen several times in a row.
+ */
+const MESSAGES_PER_ENTRY = 10;
+const SPARE_MESSAGES = 300;
+
+/** Counts the messages with entries that a term's leader has sent to a follower since it acknowledged `fromIndex`. */
+export interface CatchUp {
+  term: number;
+  fromIndex: number;
+  messages: number;
+}
 
 /** Checks that a follower advanced its commit index as far as the AppendEntries message allows. */
 export function checkCommitsAsTold({ node, state, view, report }: RaftEvent): void {
@@ -59,4 +73,27 @@ export function checkWindows({ node, state, sent, view, report }: RaftEvent): vo
       [node, peer],
     );
   }
+}
+
+/** Counts a message with entries, and checks that the follower's progress justifies the number sent so far. */
+export function checkResends({ node, state, memory, view, report }: RaftEvent, follower: NodeId): void {
+  const catchUp = memory.catchUps[follower]!;
+  const match = state.matchIndex[follower]!;
+  const entries = match - catchUp.fromIndex;
+  const excess = catchUp.messages - entries * MESSAGES_PER_ENTRY;
+  // Start over whenever there is no excess, so that earlier progress can't hide a storm. The match index drops if the
+  // follower has lost entries.
+  if (excess <= 0 || entries < 0 || catchUp.term !== state.currentTerm) {
+    catchUp.term = state.currentTerm;
+    catchUp.fromIndex = match;
+    catchUp.messages = 0;
+  } else if (excess >= SPARE_MESSAGES) {
+    report.violation(
+      BOUNDED_RESENDS,
+      `${view.nameOf(node)} needs at most ${MESSAGES_PER_ENTRY} messages per entry to catch up ${view.nameOf(follower)}`,
+      `after ${catchUp.messages} messages, the match index has only gone from ${catchUp.fromIndex} to ${match}`,
+      [node, follower],
+    );
+  }
+  catchUp.messages += 1;
 }
