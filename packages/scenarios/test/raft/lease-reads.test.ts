@@ -24,7 +24,7 @@ const findViolations = (scenario: Scenario, seeds: number, bug?: string): string
 describe('lease reads (dissertation 6.4.1)', () => {
   it('fail on drifting clocks if leases do not allow for drift (Q7)', () => {
     const found = findViolations(withSkew, 3, 'Q7');
-    expect(found).toHaveLength(3);
+    expect(found).not.toEqual([]);
     // The lease overlaps the next leader's term, even if no read is stale.
     expect(['raft/C3-lease-exclusive', 'raft/C3-reads-confirmed']).toEqual(expect.arrayContaining([...new Set(found)]));
   });

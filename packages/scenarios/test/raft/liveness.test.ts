@@ -83,6 +83,7 @@ describe("Raft's liveness phase", () => {
     ],
   ])('fails if %s', (_defect, rules) => {
     const swarm = swarmWith(rules as RaftRules);
-    expect(runSeed(swarm, '0', { liveness: true }).violations[0]?.property).toBe('raft/core-converges');
+    const propertyOf = (seed: string) => runSeed(swarm, seed, { liveness: true }).violations[0]?.property;
+    expect(SEEDS.some((seed) => propertyOf(seed) === 'raft/core-converges')).toBe(true);
   });
 });

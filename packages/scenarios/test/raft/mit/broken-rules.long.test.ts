@@ -73,9 +73,9 @@ const BROKEN: readonly BrokenRaft[] = [
     fails: ['3b-rpc-bytes'],
   },
   {
-    // Sending them twice is within the budget of `3b-count`.
-    defect: 'leaders send entries three times',
-    wrap: repeatsSent(3, hasEntries),
+    // Flow control batches the ten commands of `3b-count`, so a few copies stay within its budget.
+    defect: 'leaders send entries five times',
+    wrap: repeatsSent(5, hasEntries),
     property: MESSAGE_BUDGET,
     fails: ['3b-rpc-bytes', '3b-count'],
   },

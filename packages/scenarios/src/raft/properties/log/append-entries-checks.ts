@@ -90,7 +90,7 @@ export function checkResends({ node, state, memory, view, report }: RaftEvent, f
   } else if (excess >= SPARE_MESSAGES) {
     report.violation(
       BOUNDED_RESENDS,
-      `${view.nameOf(node)} needs at most ${MESSAGES_PER_ENTRY} messages per entry to catch up ${view.nameOf(follower)}`,
+      `${view.nameOf(node)} sends ${view.nameOf(follower)} at most ${MESSAGES_PER_ENTRY} messages per missing entry`,
       `after ${catchUp.messages} messages, the match index has only gone from ${catchUp.fromIndex} to ${match}`,
       [node, follower],
     );
