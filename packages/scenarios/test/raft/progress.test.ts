@@ -2,7 +2,7 @@ import type { Fault, Plan } from '@barksim/sim-core';
 import { runSeed, SECOND } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { BOUNDED_RESENDS, LEADER_ELECTED, PROGRESS } from '../../src/raft/properties/property-names.ts';
-import { DEFAULT_RAFT_SETTINGS, type RaftSettings } from '../../src/raft/settings.ts';
+import { DEFAULT_RAFT_SETTINGS, RUN_MICROS, type RaftSettings } from '../../src/raft/settings.ts';
 import { raftSteady } from '../../src/raft/steady.ts';
 import { raftSwarm } from '../../src/raft/swarm.ts';
 
@@ -64,8 +64,9 @@ describe('a follower that was cut off for six seconds', () => {
     const plan = planOf(
       { snapshotAfterEntries: 5, trailingEntries: 0, snapshotChunkBytes: 1, maxEntriesHeldForTransfer: 1_000 },
       // Many keys make the snapshot large.
-      { keyCount: 500, transferPpm: 1_000_000 },
+      { keyCount: 350, transferPpm: 1_000_000 },
     );
-    expect(runSeed(raftSwarm, '1', { plan }).violations).toEqual([]);
+    // The run would last longer if it had to wait for the follower.
+    expect(runSeed(raftSwarm, '1', { plan })).toMatchObject({ violations: [], simulatedMicros: RUN_MICROS });
   });
 });
