@@ -1,4 +1,4 @@
-/** Kinds of entries in the event queue. Fingerprints contain these numbers, so they must not change. */
+/** Kinds of entries in the event queue. Renumbering them changes fingerprints. */
 
 /** A message arrives at its receiver. */
 export const MESSAGE = 1;

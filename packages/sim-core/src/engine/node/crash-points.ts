@@ -100,12 +100,10 @@ function crashHere(node: SimNode, world: World): void {
   refreshHost(node, world);
 }
 
-/**
- * The disk methods that count as writes for a `crash-at` fault. `rewrite` is left out, because counting it would change
- * where existing seeds crash.
- */
+/** The disk methods that count as writes for a `crash-at` fault. */
 const WRITES: ReadonlySet<PropertyKey> = new Set([
   'append',
+  'rewrite',
   'truncateFrom',
   'compactTo',
   'write',

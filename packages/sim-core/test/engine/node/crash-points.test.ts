@@ -72,10 +72,10 @@ describe.each([
     expect(disk(run({ point, occurrence } as Partial<Fault>, { immer }))).toEqual([undefined, 0]);
   });
 
-  it('does not count rewriting a log record as a write', () => {
+  it('counts rewriting a log record as a write', () => {
     const program = worker((host) => host.disk.log('wal').rewrite(host.disk.log('wal').append('early')));
     const world = run({ point: 'after-write', occurrence: 2, loss: 'process' } as Partial<Fault>, { immer, program });
-    expect(disk(world)).toEqual([1, 1]);
+    expect(disk(world)).toEqual([undefined, 1]);
   });
 
   it('can hit between a write and its sync, including a sync started by sendWhenDurable', () => {
