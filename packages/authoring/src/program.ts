@@ -174,13 +174,15 @@ function checkResult(result: unknown, state: unknown): void {
 }
 
 /**
- * Whether a handler's return value looks like a replacement for the state, such as `{ ...state, term }`. It does if its
- * fields are a subset or superset of the state's, and it isn't an object inside the state.
+ * Whether a handler's return value looks like a replacement for the state, such as `{ ...state, term }`. It does if it
+ * isn't an object inside the state, and the two share a field or one of them is empty.
  */
 function isNewState(result: object, state: object): boolean {
   const { toString } = Object.prototype;
   if (toString.call(result) !== toString.call(state)) return false;
-  if (!hasFieldsOf(result, state) && !hasFieldsOf(state, result)) return false;
+  const fields = Object.keys(result);
+  const isEitherEmpty = fields.length === 0 || Object.keys(state).length === 0;
+  if (!isEitherEmpty && !fields.some((field) => Object.hasOwn(state, field))) return false;
   const parts = new Set([state]);
   for (const part of parts) {
     const values = part instanceof Map || part instanceof Set ? part.values() : Object.values(part);
@@ -190,10 +192,6 @@ function isNewState(result: object, state: object): boolean {
     }
   }
   return true;
-}
-
-function hasFieldsOf(owner: object, other: object): boolean {
-  return Object.keys(other).every((key) => key in owner);
 }
 
 function checkReceivers(to: readonly NodeId[]): readonly NodeId[] {

@@ -285,6 +285,7 @@ describe('a scenario gives a clear message', () => {
     }
     expect(() => runWith((state) => ({ ...state, leader: 1 }))).toThrow('returned a new state');
     expect(() => runWith(() => ({ term: 1 }))).toThrow('returned a new state');
+    expect(() => runWith(() => ({ term: 1, changed: true }))).toThrow('returned a new state');
     runWith((state) => (state.queue[0] = { term: 1 }));
     runWith((state) => state.votes.set(1, true));
     runWith((state) => state.queue.shift());
