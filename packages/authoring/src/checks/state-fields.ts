@@ -3,7 +3,7 @@
  * enabled for plans with `watchesFields`. Each check's condition is then called an extra time, with proxies that record
  * its reads. The extra call may have side effects, so the run's other results must be ignored.
  */
-import { MISSING_FIELD, type NodeId, type ObserverFactory } from '@barksim/sim-core';
+import { KNOWN_FIELD, MISSING_FIELD, type NodeId, type ObserverFactory } from '@barksim/sim-core';
 import { mapNodes, watchReads, type NodeView, type NodeViews } from '../node-view.ts';
 import type { Checker } from './check.ts';
 import { NO_OBSERVER } from './observers.ts';
@@ -57,6 +57,7 @@ export function watchFields(checkers: readonly Checker[], groupOf: (node: NodeId
     const atTheEnd = (): void => {
       const unknown = [...groups.values()].flatMap(({ read, known }) => [...read].filter((field) => !known.has(field)));
       for (const field of [...unknown, ...missingOnNodes]) report.sometimes(MISSING_FIELD + field);
+      for (const { known } of groups.values()) for (const field of known) report.sometimes(KNOWN_FIELD + field);
     };
     return { ...NO_OBSERVER, onBoot: learn, afterEvent: learn, atTheEnd };
   };

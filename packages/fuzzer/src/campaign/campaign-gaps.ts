@@ -1,6 +1,7 @@
 /** Finds a campaign's gaps: things that the scenario declares but no seed tested. */
 import type { Obligation, Scenario } from '@barksim/sim-core';
 import { checkObligations, completeRuns, exposedValues, someCheck } from '../obligations/checks.ts';
+import { missingFields } from '../obligations/extra-runs.ts';
 import { faultObligations } from '../obligations/faults.ts';
 import { findUnmet, gapOf } from '../obligations/gaps.ts';
 import { operationObligations } from '../obligations/operations.ts';
@@ -21,6 +22,7 @@ function listObligations(scenario: Scenario, result: CampaignResult): Obligation
     someCheck(scenario, tested),
     ...checkObligations(tested),
     ...(scenario.extension?.obligations?.ofCampaign(tested) ?? []),
+    ...missingFields(coverage),
     ...exposedValues(coverage),
     ...(declaredFaults === undefined ? [] : faultObligations(declaredFaults, coverage, Object.keys(faults))),
   ];

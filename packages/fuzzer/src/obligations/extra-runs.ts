@@ -1,7 +1,9 @@
-/** Variants of the fault-free run that test whether the checks can fail at all. They are excluded from the totals. */
+/** Extra runs that test whether the checks can fail at all. They are excluded from the totals. */
 import {
   coversTitle,
+  KNOWN_FIELD,
   MISSING_FIELD,
+  type Counts,
   titleOfFinding,
   type Gap,
   type Obligation,
@@ -14,10 +16,37 @@ import {
 /** Reruns the same seed with additional options. */
 export type RunAgain = Parameters<RunObligations>[1];
 
+/** A run with faults isn't repeated to look for misspelled fields if it has more events than this. */
+const MAX_WATCHED_EVENTS = 50_000;
+
 /** Reports state fields that a check's condition reads but no node ever defines, which usually means a typo. */
-export function fieldsOfStates({ readsStates }: Scenario, { plan }: RunReport, runAgain: RunAgain): Obligation[] {
-  if (readsStates !== true) return [];
-  return Object.keys(runAgain({ plan: { ...plan, watchesFields: true } }).coverage)
+export function fieldsOfStates({ readsStates }: Scenario, report: RunReport, runAgain: RunAgain): Obligation[] {
+  return readsStates === true ? missingFields(watchFields(report, runAgain)) : [];
+}
+
+/**
+ * Returns the coverage counters for fields that are missing in a run with faults. A field that the fault-free run
+ * defines isn't a typo, because a fault may just have kept a node from setting it.
+ */
+export function fieldsAfterFaults(
+  { readsStates }: Scenario,
+  report: RunReport,
+  runAgain: RunAgain,
+  runWithoutFaults: RunAgain,
+): Counts {
+  if (readsStates !== true || report.faultsFired.length === 0 || report.events > MAX_WATCHED_EVENTS) return {};
+  const missing = Object.entries(watchFields(report, runAgain)).filter(([name]) => name.startsWith(MISSING_FIELD));
+  if (missing.length === 0) return {};
+  const usual = watchFields(runWithoutFaults({}), runWithoutFaults);
+  return Object.fromEntries(missing.filter(([name]) => !(name.replace(MISSING_FIELD, KNOWN_FIELD) in usual)));
+}
+
+function watchFields({ plan }: RunReport, runAgain: RunAgain): Counts {
+  return runAgain({ plan: { ...plan, watchesFields: true } }).coverage;
+}
+
+export function missingFields(coverage: Counts): Obligation[] {
+  return Object.keys(coverage)
     .flatMap((name) => (name.startsWith(MISSING_FIELD) ? name.slice(MISSING_FIELD.length) : []))
     .map((field) => ({
       rule: 'checks/fields-exist',

@@ -18,7 +18,7 @@ import {
 } from '@barksim/sim-core';
 import { deferFreezing, withGuards } from '@barksim/sim-core/internal';
 import { BranchingSearch, branchOptions, RUNS_WITH_SAME_SEED } from '../branching/branching-search.ts';
-import { judgeBlindChecks } from '../obligations/extra-runs.ts';
+import { fieldsAfterFaults, judgeBlindChecks } from '../obligations/extra-runs.ts';
 import { findGapsWithoutFaults } from '../obligations/first-run.ts';
 import type { SeedOptions } from '../seed-options.ts';
 import { brokenSeed, describeError, type BrokenSeed } from './broken-seed.ts';
@@ -217,6 +217,7 @@ class Batch {
     if (judged.verdict !== 'violation') {
       if (strictEvents > 0 || throughImmer !== undefined) this.#repeatColdRun(position);
       if (seed === NO_FAULTS) this.#examineFirstRun(each, runs);
+      else this.#watchFields(each, report);
     }
     if (isMismatch) this.#findings.nondeterministic.push(seed);
     if (throughImmer !== undefined) this.#finished.set(seed, { ...each, fingerprint: report.fingerprint });
@@ -277,6 +278,15 @@ class Batch {
     const campaignContinues = this.#findings.gaps.every(({ isIsolated }) => isIsolated);
     if (campaignContinues && this.#thread.sharesProfile && hasCostlyRuns(scenario))
       this.#thread.limit(first.position, () => withGuards(() => scenario.learning?.learn()));
+  }
+
+  /** Looks for misspelled fields in the sampled seeds, because a check may only read a field after a fault. */
+  #watchFields({ seed, position }: BatchSeed, report: RunReport): void {
+    const { options, sample } = this.#task;
+    if (sample === undefined || sampledEventsOf(this.#scenario, seed, sample.first.includes(seed)) === 0) return;
+    const runnerOf = (name: string) => (more: RunOptions) =>
+      this.#run({ seed: name, position }, { ...options, ...more });
+    this.#sum.addCoverage(fieldsAfterFaults(this.#scenario, report, runnerOf(seed), runnerOf(NO_FAULTS)));
   }
 
   #verify(): BatchResult['verified'] {

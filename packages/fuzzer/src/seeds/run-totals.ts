@@ -91,6 +91,10 @@ export class RunSum {
     for (const remark of totals.remarks) this.addRemark(remark);
   }
 
+  addCoverage(coverage: RunTotals['coverage']): void {
+    this.#coverage.add(coverage);
+  }
+
   addRemark(remark: CountedRemark): void {
     const known = this.#remarks.get(remark.title) ?? { ...remark, seeds: 0 };
     const first = bySeed(remark, known) < 0 ? remark : known;

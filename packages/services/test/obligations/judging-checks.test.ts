@@ -64,6 +64,18 @@ describe('a state machine scenario', () => {
     expect(await gapsOf({ nodes: { job, other }, checks })).toEqual(['checks/fields-exist:hasFailed']);
   });
 
+  it('reports a field that is only read after a fault, unless the fault-free run sets it', async () => {
+    const checks = [
+      always('no error', (nodes: any) => nodes.job.isUp || !nodes.job.state.hasFailed),
+      always('is not stuck', (nodes: any) => nodes.job.isUp || !nodes.job.state.isBusy),
+    ];
+    const idle = program({ start: (node) => node.after('3s', 'wake'), timers: { wake() {} } });
+    const faults = { draw: () => ({ settings: {}, faults: [{ kind: 'crash', at: 1_000, nodes: [0] }] as const }) };
+    const scenario = defineScenario({ name: 'job', nodes: { job, idle }, faults, checks });
+    const { gaps } = await runCampaign({ scenario, seeds: firstSeeds(1) });
+    expect(gaps).toMatchObject([{ rule: 'checks/fields-exist', subject: 'hasFailed' }]);
+  });
+
   it('may read a field that exists only for a while, and may clone a state', async () => {
     expect(await gapsOf({ checks: [at('5s', 'is idle', (nodes: any) => !nodes.job.state.isBusy)] })).toEqual([]);
     expect(

@@ -35,6 +35,8 @@ export const EXPOSED = 'exposed/';
 export const UNEXPOSED = 'unexposed/';
 /** Prefix for coverage counters that name a field that a check read but no node ever had. See `Plan.watchesFields`. */
 export const MISSING_FIELD = 'missing-field/';
+/** Prefix for coverage counters that name a field that some node's state had. See `Plan.watchesFields`. */
+export const KNOWN_FIELD = 'known-field/';
 /** Prefix for coverage counters such as `refused/WebSocket`: a process used an API that barksim doesn't allow. */
 export const REFUSED = 'refused/';
 /**
