@@ -13,6 +13,7 @@ import { fileURLToPath } from 'node:url';
 import { BUILT_IN_SOURCE, SOURCE_COPIES } from '@barksim/sim-core/built-in-sources';
 import { strToU8, zipSync } from 'fflate';
 import { RolldownMagicString, type BuildOptions, type Plugin } from 'rolldown';
+import { minifySync } from 'rolldown/utils';
 import license, { type Dependency } from 'rollup-plugin-license';
 import { globSync } from 'tinyglobby';
 import manifest from './package.json' with { type: 'json' };
@@ -241,6 +242,29 @@ function digestOfBuild(): string {
   return hash.digest('hex');
 }
 
+/** The packages whose code takes part in a run. The others only search for runs, or show them. */
+const ENGINE = '{sim-core,checkers,wire,authoring,processes,servers,services,barkfs-nodes,scenarios}';
+
+/**
+ * Hashes everything that decides how a seed runs. A sample of fingerprints would miss changes that only some runs reach.
+ * The code is minified first, so that comments, types, formatting and local names don't count.
+ */
+function engineVersion(): string {
+  const read = (file: string): string => fs.readFileSync(fileAt(`../${file}`), 'utf8').replaceAll('\r\n', '\n');
+  const list = (pattern: string): string[] => globSync(pattern, { cwd: fileAt('..'), ignore: '**/*.d.ts' }).sort();
+  const parts = [
+    // List the sources, because `dist` may still hold the output of deleted files.
+    ...list(`${ENGINE}/src/**/*.ts`)
+      .map((source) => source.replace('/src/', '/dist/').replace(/ts$/, 'js'))
+      .map((file) => minifySync(file, read(file), { module: true, compress: false }).code),
+    ...list(`servers/native/${FOLDERS.native.files}`).map(read),
+    ...list(`${ENGINE}/package.json`).map((file) => JSON.parse(read(file)).dependencies),
+  ];
+  return createHash('sha256').update(JSON.stringify(parts)).digest('hex').slice(0, 12);
+}
+
+const BARKSIM_ENGINE = JSON.stringify(engineVersion());
+
 export const code: BuildOptions = {
   input: {
     main: fileAt('dist/main.js') + TRACEABLE,
@@ -252,7 +276,7 @@ export const code: BuildOptions = {
   platform: 'node',
   external,
   checks: { pluginTimings: false },
-  transform: { define: { BARKSIM_BUILD: JSON.stringify(digestOfBuild()) } },
+  transform: { define: { BARKSIM_BUILD: JSON.stringify(digestOfBuild()), BARKSIM_ENGINE } },
   plugins: [
     compilerSourceMaps,
     traceablePrograms,
@@ -306,7 +330,7 @@ function pageProgram(name: string, input: string, plugins: readonly Plugin[]): B
     platform: 'browser',
     shimMissingExports: true,
     treeshake: { moduleSideEffects: false },
-    transform: { define: { 'import.meta.dirname': 'undefined' } },
+    transform: { define: { 'import.meta.dirname': 'undefined', BARKSIM_ENGINE } },
     checks: { pluginTimings: false, shimmedExport: false },
     plugins: [browserModules, noticesIn(`bundle/page/${name}-notices.txt`), ...plugins],
     output: { dir: fileAt('bundle/page'), entryFileNames: '[name].js', format: 'iife', minify: true },

@@ -18,7 +18,7 @@ import {
 import * as s from '@barksim/sim-core/schema';
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { adaptFailure } from '../src/failure/adapt-failure.ts';
-import { readFailureFile, writeFailureFile } from '../src/failure/failure-file.ts';
+import { readFailureFile, writeFailureFile, writeShrunkFailure } from '../src/failure/failure-file.ts';
 import { replayFailure } from '../src/failure/replay-failure.ts';
 import { InputFileError } from '../src/failure/versioned-file.ts';
 import { tokenRing } from './support/token-ring.mjs';
@@ -326,5 +326,29 @@ describe('scenario-specific parts of a plan', () => {
     expect(() => check((plan) => (plan.faults = [{ ...meteor, nodes: 0 }]), extended)).toThrow(
       'plan.faults[0].nodes is 0; expected a list',
     );
+  });
+});
+
+describe('another failure at the same seed', () => {
+  const otherRun = (): Failure => ({ ...failure, fingerprint: '0'.repeat(16) });
+
+  it('gets a numbered file, even if it breaks the same check or has the same events', () => {
+    const violations = [{ property: 'other' }, { seen: 'other' }].map((each) => ({ ...failure.violation, ...each }));
+    const all = [failure, otherRun(), ...violations.map((violation) => ({ ...failure, violation }))];
+    const files = all.map((each) => writeFailureFile(directory, each));
+    expect(files.map((file) => file.split('D1').at(-1))).toEqual(['.json', '.2.json', '.3.json', '.4.json']);
+    expect(all.map((each) => writeFailureFile(directory, each))).toEqual(files);
+  });
+
+  it("does not take the name of a shrunk file's missing original", () => {
+    writeShrunkFailure(path.join(directory, failureFileName(failure)), failure);
+    expect(writeFailureFile(directory, otherRun())).toMatch(/\.2\.json$/);
+  });
+
+  it('does not replace a shrunk file, even if their originals are the same run', () => {
+    const original = writeFailureFile(directory, failure);
+    const first = writeShrunkFailure(original, failure);
+    expect(writeShrunkFailure(original, otherRun())).toMatch(/\.2\.small\.json$/);
+    expect(readFailureFile(first).fingerprint).toBe(failure.fingerprint);
   });
 });

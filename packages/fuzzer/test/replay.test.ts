@@ -1,7 +1,9 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { failureOf, recordTrail, runSeed, type Failure, type Scenario } from '@barksim/sim-core';
+import { failureOf, recordTrail, runSeed, type Failure, type RunReport, type Scenario } from '@barksim/sim-core';
 import { findDivergence } from '../src/divergence/find-divergence.ts';
-import { OTHER_SEEDS, replayFailure, runsAfterChange } from '../src/failure/replay-failure.ts';
+import { replayFailure } from '../src/failure/replay-failure.ts';
+import { similarRuns, type SimilarRun } from '../src/failure/similar-runs.ts';
+import { timesOf } from '../src/fault-times.ts';
 import { tokenRing } from './support/token-ring.mjs';
 
 let failure: Failure;
@@ -32,7 +34,7 @@ describe('a replay', () => {
     const outcomes = (['checks/run', `checks/run:${group}`, 'checks/run:other'] as const).map(
       (rule) => replayFailure({ ...fixed, disabledRules: [rule] }, ofRule).outcome,
     );
-    expect(outcomes).toEqual(['unchecked', 'unchecked', 'gone']);
+    expect(outcomes).toEqual(['unchecked', 'unchecked', 'not-reproduced']);
   });
 
   it('matches the saved run', () => {
@@ -68,8 +70,20 @@ describe('a replay', () => {
     expect(replayFailure(tokenRing, other)).toMatchObject({ outcome: 'reproduced', isSameRun: false });
   });
 
-  it('reports that the violation is gone after a fix', () => {
-    expect(replayFailure(fixed, failure)).toMatchObject({ outcome: 'gone', isSameRun: false, divergence: undefined });
+  it('does not reproduce the violation after a fix', () => {
+    expect(replayFailure(fixed, failure)).toMatchObject({
+      outcome: 'not-reproduced',
+      isSameRun: false,
+      divergence: undefined,
+    });
+  });
+
+  it('is outdated if it passes and the engine version differs or is missing', () => {
+    const { engine: _engine, ...unversioned } = failure;
+    for (const saved of [unversioned, { ...failure, engine: 'older' }]) {
+      expect(replayFailure(fixed, saved).outcome).toBe('outdated');
+      expect(replayFailure(tokenRing, saved).outcome).toBe('reproduced');
+    }
   });
 
   it('reports that another property fails', () => {
@@ -98,34 +112,53 @@ describe('a replay', () => {
   });
 });
 
-describe('the runs after a change', () => {
-  const violatedBy = (scenario: Scenario, saved: Failure): (string | undefined)[] =>
-    runsAfterChange(scenario, saved).map(
-      ({ seed, options }) => runSeed(scenario, seed, options).violations[0]?.property,
-    );
+describe('similar runs', () => {
+  const faults = [
+    { kind: 'pause', at: 100, until: 400, nodes: [0] },
+    { kind: 'pause', at: 500, until: 990, nodes: [1] },
+  ] as const;
+  const scope = { nodes: [0, 1], kinds: ['pause'], timeoutMicros: 1, fromMicros: 0, untilMicros: 1_000 };
+  const movable: Scenario = { ...tokenRing, roundScopeOf: () => scope };
 
-  it('reproduce a bug that the saved seed no longer hits', () => {
-    let hidden = failure;
-    for (let seed = 1; replayFailure(tokenRing, hidden).outcome !== 'gone'; seed += 1)
-      hidden = { ...failure, seed: String(seed) };
-    expect(violatedBy(tokenRing, hidden)).toContain('ring/one-holder');
-  });
-
-  it('all pass after a fix', () => {
-    expect(new Set(violatedBy(fixed, failure))).toEqual(new Set([undefined]));
-  });
-
-  it('have the normal duration, even though a shrunk run stops at its violation', () => {
-    const short = {
+  /** Lists the runs for a shrunk failure, pretending that each takes this many events. */
+  function runsOf(scenario: Scenario, events = 5_000): SimilarRun[] {
+    const runs = similarRuns(scenario, {
       ...failure,
-      options: { ...failure.options, untilMicros: 1 },
+      plan: { ...failure.plan, faults },
+      options: { ...failure.options, untilMicros: 2_000 },
       failingSeed: { seed: '7' },
       foundIn: { events: 9 },
-    };
-    const [longer, found, ...others] = runsAfterChange(tokenRing, short);
-    expect(longer).toMatchObject({ seed: '0', options: { untilMicros: tokenRing.durationMicros, plan: failure.plan } });
+    });
+    const all: SimilarRun[] = [];
+    for (let next = runs.next(); next.done !== true; next = runs.next({ events, extraWork: 0 } as RunReport))
+      all.push(next.value);
+    return all;
+  }
+
+  const timesIn = ({ options }: SimilarRun): number[] => options.plan!.faults.flatMap(timesOf);
+
+  it('are the saved run at full length, the original seed, and then short runs', () => {
+    const [longer, found, ...others] = runsOf(movable);
+    expect(longer).toMatchObject({ seed: '0', options: { untilMicros: tokenRing.durationMicros, plan: { faults } } });
     expect(found).toEqual({ seed: '7', options: { bug: 'D1', strict: false } });
-    expect(others).toHaveLength(OTHER_SEEDS);
+    expect(others.every(({ options }) => options.untilMicros! > 2_000 && options.untilMicros! < 4_000)).toBe(true);
+  });
+
+  it('are more numerous if they are cheap, and the same every time', () => {
+    expect(runsOf(movable, 500).length).toBeGreaterThan(4 * runsOf(movable).length);
+    expect(runsOf(movable)).toEqual(runsOf(movable));
+  });
+
+  it('move faults without reordering them or passing the time when faults must end', () => {
+    const all = runsOf(movable).slice(2).map(timesIn);
+    expect(new Set(all.map(String)).size).toBeGreaterThan(10);
+    for (const times of all) expect(times.every((time, at) => time < (times[at + 1] ?? 1_000))).toBe(true);
+  });
+
+  it('keep the times of faults that the scenario chooses itself', () => {
+    const written = { ...movable, declaredFaults: { isDrawn: true, kinds: [], written: faults, roles: [] } };
+    for (const scenario of [tokenRing, written])
+      for (const run of runsOf(scenario).slice(2)) expect(timesIn(run)).toEqual([100, 400, 500, 990]);
   });
 });
 

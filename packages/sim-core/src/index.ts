@@ -116,6 +116,7 @@ export * from './capture/merge-captures.ts';
 export { FOLLOWS_CAPTURE } from './capture/replay-world.ts';
 
 // Failures
+export { ENGINE_VERSION } from './failure/engine-version.ts';
 export * from './failure/failure.ts';
 export * from './failure/failure-format.ts';
 export { toPlainJson } from './failure/plain-json.ts';

@@ -4,6 +4,7 @@ import { describeFailure, printable } from '@barksim/debugger';
 import {
   adaptFailure,
   readFailureFile,
+  replaceFailureFile,
   shrinkFailure,
   shrunkFileOf,
   writeShrunkFailure,
@@ -22,7 +23,7 @@ import { asInteger } from '../input/option-values.ts';
 import { replayLine, shrinkFurtherLines } from '../output/command-lines.ts';
 import { checkOutDirectory, writeOrWarn } from '../output/out-directory.ts';
 import { createShrinkProgress, withProgress, withRunProgress } from '../output/progress.ts';
-import { describeGone, describeUnchecked } from '../output/replay-text.ts';
+import { describeUnchecked, describeUnshrinkable } from '../output/replay-text.ts';
 import { print, printJson, type Terminal } from '../output/terminal.ts';
 import { withCommit } from '../project/commit.ts';
 import { addStory, replayFailure, runSeed } from '../runs/runs.ts';
@@ -53,12 +54,13 @@ export const shrinkCommand = defineCommand({
       return { saved: await shrinkAndSave(terminal, scenario, failure, options), isInterrupted: signal.aborted };
     }).catch(asHarnessError(`cannot shrink ${file}`));
     if (saved === undefined) {
-      const isUnchecked = !isInterrupted && (await replayFailure(scenario, failure)).outcome === 'unchecked';
       if (args.json === true) printJson(terminal, { events: null, file: null });
-      else if (!isInterrupted)
-        print(terminal, printable(isUnchecked ? describeUnchecked(failure) : describeGone(failure)));
-      if (isUnchecked) return EXIT.usage;
-      return isInterrupted ? EXIT.interrupted : EXIT.pass;
+      if (isInterrupted) return EXIT.interrupted;
+      const { outcome } = await replayFailure(scenario, failure);
+      const text = outcome === 'unchecked' ? describeUnchecked(failure) : describeUnshrinkable(terminal, file, failure);
+      if (args.json !== true) print(terminal, printable(text));
+      if (outcome === 'unchecked') return EXIT.usage;
+      return outcome === 'outdated' ? EXIT.inconclusive : EXIT.pass;
     }
     const { failure: shrunk, smallFile } = saved;
     const { failingSeed, events, plan, foundIn } = shrunk;
@@ -101,29 +103,34 @@ export async function shrinkAndSave(
     shrinkFailure(scenario, adaptFailure(scenario, failure), { ...options, onProgress }, pool),
   );
   if (small === undefined) return undefined;
-  if (options.signal?.aborted === true) {
-    // An earlier command may have found a smaller run. Ignore its file if it's missing or outdated.
-    const earlier = await findSmaller(scenario, shrunkFileOf(original), small).catch(() => undefined);
-    if (earlier !== undefined) return { failure: earlier, smallFile: shrunkFileOf(original) };
-  }
+  const earlier = await findEarlier(scenario, shrunkFileOf(original), small).catch(() => undefined);
+  let smallFile = earlier && shrunkFileOf(original);
+  if (earlier !== undefined && options.signal?.aborted === true && isSmaller(earlier, small))
+    return { failure: earlier, smallFile };
   const save = (shrunk: Failure): boolean =>
-    writeOrWarn(terminal, `a file next to ${original}`, () => writeShrunkFailure(original, withCommit(shrunk)));
+    writeOrWarn(terminal, `a file next to ${original}`, () => {
+      if (smallFile === undefined) smallFile = writeShrunkFailure(original, withCommit(shrunk));
+      else replaceFailureFile(smallFile, withCommit(shrunk));
+    });
   // Save before computing the story too, so that an interruption doesn't lose the shrunk run.
   const isSaved = save(small);
   const explained = await withRunProgress(terminal, 'finding the cause', () => explain(small));
   if (isSaved) save(explained);
-  return { failure: explained, smallFile: isSaved ? shrunkFileOf(original) : undefined };
+  return { failure: explained, smallFile: isSaved ? smallFile : undefined };
 }
 
-/** Returns the failure in `file` if it is smaller, has the same finding and still reproduces. */
-async function findSmaller(
-  scenario: Scenario,
-  file: string,
-  { plan, violation }: Failure,
-): Promise<Failure | undefined> {
+/**
+ * Returns the failure in `file` if it was shrunk from the same run and still reproduces exactly. Only such a file may
+ * be replaced, because any other may be the regression test for a different bug.
+ */
+async function findEarlier(scenario: Scenario, file: string, small: Failure): Promise<Failure | undefined> {
   const saved = readFailureFile(file);
-  const isSmaller = countFaults(saved.plan) < countFaults(plan) || saved.violation.eventIndex <= violation.eventIndex;
-  if (!isSmaller || titleOf(saved.violation) !== titleOf(violation)) return undefined;
-  const { verdict, fingerprint } = await runSeed(scenario, saved.seed, replayOptions(saved));
+  const hasSameOrigin = saved.foundIn?.events === small.foundIn?.events;
+  if (!hasSameOrigin || titleOf(saved.violation) !== titleOf(small.violation)) return undefined;
+  const { verdict, fingerprint } = await runSeed(scenario, saved.seed, replayOptions(adaptFailure(scenario, saved)));
   return verdict === 'violation' && fingerprint === saved.fingerprint ? saved : undefined;
+}
+
+function isSmaller(one: Failure, other: Failure): boolean {
+  return countFaults(one.plan) < countFaults(other.plan) || one.violation.eventIndex <= other.violation.eventIndex;
 }

@@ -60,16 +60,19 @@ export function checkWritable(option: string, file: string): void {
 export function saveFailure(terminal: Terminal, directory: string, failure: Failure): string | undefined {
   try {
     const file = writeFailureFile(directory, withCommit(failure));
-    const warning = describeCredentials(failure, file);
-    if (warning !== undefined && !warnedTerminals.has(terminal)) {
-      warnedTerminals.add(terminal);
-      printError(terminal, `barksim: ${printable(warning)}`);
-    }
+    warnOfCredentials(terminal, failure, file);
     return file;
   } catch (error) {
     printProblem(terminal, `cannot write the failure file for seed ${failure.seed}: ${describeFileError(error)}`);
     return undefined;
   }
+}
+
+export function warnOfCredentials(terminal: Terminal, failure: Failure, file: string): void {
+  const warning = describeCredentials(failure, file);
+  if (warning === undefined || warnedTerminals.has(terminal)) return;
+  warnedTerminals.add(terminal);
+  printError(terminal, `barksim: ${printable(warning)}`);
 }
 
 /** Returns a warning if a failure file contains credentials, or if its server recordings were withheld. */

@@ -1,7 +1,7 @@
 /** Describes the replay of a failure, as text and as JSON. */
 import { describeFailure, printable, storyInLines, wrapped, type ReportOptions } from '@barksim/debugger';
-import { OTHER_SEEDS, type Replay, type ReplayOutcome } from '@barksim/fuzzer';
-import { coversTitle, grouped, titleOf, type Commit, type Failure } from '@barksim/sim-core';
+import type { Replay, ReplayOutcome } from '@barksim/fuzzer';
+import { counted, coversTitle, ENGINE_VERSION, grouped, titleOf, type Commit, type Failure } from '@barksim/sim-core';
 import { replayLine } from './command-lines.ts';
 import { checkoutLine, describeCommit } from './commit-text.ts';
 import type { Terminal } from './terminal.ts';
@@ -14,10 +14,15 @@ export interface ReplayReport {
   readonly commit: Commit | undefined;
   /** A similar run with the same violation, found after the saved run stopped failing. */
   readonly other: { readonly failure: Failure; readonly file: string | undefined } | undefined;
+  /** The number of similar runs that were tried. */
+  readonly similarCount: number;
+  /** Whether `--renew` has rewritten the file. */
+  readonly isRenewed: boolean;
 }
 
-export function outcomeOf({ replay, other }: ReplayReport): ReplayOutcome {
-  return other === undefined ? replay.outcome : 'reproduced';
+export function outcomeOf({ replay, other, isRenewed }: ReplayReport): ReplayOutcome {
+  if (other !== undefined) return 'reproduced';
+  return isRenewed && replay.outcome === 'outdated' ? 'not-reproduced' : replay.outcome;
 }
 
 export function describeReplay(
@@ -30,6 +35,7 @@ export function describeReplay(
   const verdict = [
     terminal.style.strong(wrapped(printable(sentences), terminal.width)),
     ...describeOtherCode(terminal, report),
+    ...describeRenewal(terminal, report),
   ].join('\n');
   if (shown === undefined) return verdict;
   // If the similar run couldn't be saved, replaying the original file will find it again.
@@ -56,6 +62,30 @@ function describeOtherCode(
     : [sentence];
 }
 
+const OTHER_VERSION = 'saved by another version of barksim';
+
+/** Says what `--renew` did, or how to use it if the file needs it. */
+function describeRenewal(terminal: Terminal, report: ReplayReport): string[] {
+  const outcome = outcomeOf(report);
+  const command = `${replayLine(terminal, report.file)} --renew`;
+  if (report.isRenewed && outcome === 'reproduced') return ['Renewed: the file now holds this failing run.'];
+  if (report.isRenewed) return ['Renewed: the file keeps its faults, but may no longer catch the bug.'];
+  if (report.other !== undefined) return [`To keep this run in the original file: ${command}`];
+  if (outcome !== 'outdated') return [];
+  const advice =
+    `Outdated: the file was ${OTHER_VERSION}, so its run may now miss the bug. If the bug is fixed, renew the ` +
+    'file, ideally with the fix undone for a moment. Otherwise, fuzz to find the bug again.';
+  return [wrapped(advice, terminal.width), `Renew: ${command}`];
+}
+
+/** The warning that `fuzz` and tests print about a passing file from another engine version. */
+export function describeOutdated(file: string): string {
+  return (
+    `${file} passes, but it was ${OTHER_VERSION}, so it may now miss its bug. ` +
+    'If that bug is fixed, renew the file by running this again with BARKSIM_RENEW=1'
+  );
+}
+
 /** Explains why the replay needed more than one run, if it did. */
 function describeRepeats({ hasDroppedRecordings, isSameRun, outcome }: Replay): string {
   const serverRecordings =
@@ -71,7 +101,7 @@ function describeUnmatched({ report: { unmatchedInterventions: names } }: Replay
   return ` Some of the saved faults target events that no longer occur: ${names.slice(0, 3).join(', ')}${more}.`;
 }
 
-function verdictOf({ saved, replay, other }: ReplayReport): string {
+function verdictOf({ saved, replay, other, similarCount }: ReplayReport): string {
   const property = titleOf(saved.violation);
   const { eventIndex } = saved.violation;
   const { outcome, report, isSameRun } = replay;
@@ -96,21 +126,26 @@ function verdictOf({ saved, replay, other }: ReplayReport): string {
     }
     case 'nondeterministic':
       return 'Nondeterministic: two replays of the same file differ.';
-    case 'gone':
+    case 'outdated':
+    case 'not-reproduced':
       if (report.remarks.some(({ title }) => coversTitle(title, property)))
         return `Accepted: ${property} still occurs, but this scenario accepts it or only warns about it.`;
-      if (saved.plan.sharedSeed !== undefined) return describeGone(saved, ' when compared with new serial runs');
-      return describeGone(
-        saved,
-        isSameRun ? ' in the same run' : `, even when the same faults are tried with ${OTHER_SEEDS} other seeds`,
-      );
+      if (saved.plan.sharedSeed !== undefined) return describePass(saved, 'against new serial runs');
+      if (isSameRun) return describePass(saved, 'in the same run');
+      return describePass(saved, `in ${counted(similarCount, 'similar run')}`);
   }
 }
 
-export function describeGone({ violation, isCheckListed }: Failure, where = ''): string {
+/** Explains that `shrink` has nothing to do, because the saved run passes. */
+export function describeUnshrinkable(terminal: Terminal, file: string, failure: Failure): string {
+  const version = failure.engine === ENGINE_VERSION ? '' : ` The file was ${OTHER_VERSION}.`;
+  return `${describePass(failure, 'in the saved run')}${version} To try similar runs: ${replayLine(terminal, file)}`;
+}
+
+function describePass({ violation, isCheckListed }: Failure, where: string): string {
   const doubt =
     isCheckListed === true ? '' : ' Make sure that the assertion or observer() check that reported it still exists.';
-  return `Gone: ${titleOf(violation)} no longer fails${where}.${doubt}`;
+  return `Not reproduced ${where}: ${titleOf(violation)}.${doubt}`;
 }
 
 export function describeUnchecked({ violation }: Failure): string {
@@ -142,6 +177,8 @@ export function replayAsJson(replayReport: ReplayReport, wallMillis: number): ob
     coverage,
     unmatchedInterventions,
     hasDroppedRecordings: replay.hasDroppedRecordings,
+    similarRuns: replayReport.similarCount,
+    isRenewed: replayReport.isRenewed,
     otherSeed:
       other === undefined
         ? null

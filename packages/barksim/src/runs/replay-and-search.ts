@@ -1,6 +1,6 @@
 /** Replays a failure for `replay`, `fuzz` and tests. If it no longer occurs, looks for it in similar runs. */
 import { withStory } from '@barksim/debugger';
-import { runsAfterChange, type Replay, type RunToLimit } from '@barksim/fuzzer';
+import { similarRuns, type Replay, type RunToLimit } from '@barksim/fuzzer';
 import {
   failureOf,
   LAST_EVENTS_KEPT,
@@ -24,6 +24,8 @@ export interface SearchedReplay {
   readonly replay: Replay;
   /** Another run with the same violation, and the exception it threw. Only set if the saved run no longer fails. */
   readonly similar?: { readonly failure: Failure; readonly exception: unknown };
+  /** The number of similar runs that were tried. */
+  readonly similarCount: number;
 }
 
 /** Replays a failure, then tries similar runs, because a code change can shift the timing enough to hide the bug. */
@@ -36,14 +38,26 @@ export async function replayAndSearch(
   const saved = { scenario, seed: failure.seed, options: replayOptions(failure), trace };
   const replay = await limit(saved, () => replayWithStory(scenario, failure, tracingFor({ trace, narration })));
   // If the run is unchanged, timing can't be what hid the bug.
-  if (replay.isSameRun || replay.failure !== undefined || replay.divergence !== undefined) return { replay };
-  for (const { seed, options } of runsAfterChange(scenario, failure)) {
+  if (replay.isSameRun || replay.failure !== undefined || replay.divergence !== undefined)
+    return { replay, similarCount: 0 };
+  const runs = similarRuns(scenario, failure);
+  let similarCount = 0;
+  let next = runs.next();
+  while (next.done !== true) {
+    const { seed, options } = next.value;
+    similarCount += 1;
     const similar = await limit({ scenario, seed, options }, () => {
-      const report = runSeed(scenario, seed, { ...options, lastEvents: LAST_EVENTS_KEPT });
-      if (!report.violations.some((found) => titleOf(found) === titleOf(failure.violation))) return undefined;
-      return { failure: withStory(scenario, failureOf(scenario, report, options)!), exception: report.exception };
+      const report = runSeed(scenario, seed, options);
+      if (report.violations.some((found) => titleOf(found) === titleOf(failure.violation))) {
+        const { lastEvents, starvation } = runSeed(scenario, seed, { ...options, lastEvents: LAST_EVENTS_KEPT });
+        const found = failureOf(scenario, { ...report, lastEvents, starvation }, options)!;
+        return { failure: withStory(scenario, found), exception: report.exception };
+      }
+      // Choosing the next run may profile the scenario, so it needs the time limit too.
+      next = runs.next(report);
+      return undefined;
     });
-    if (similar !== undefined) return { replay, similar };
+    if (similar !== undefined) return { replay, similar, similarCount };
   }
-  return { replay };
+  return { replay, similarCount };
 }

@@ -1,19 +1,27 @@
 /** Replays a saved failure file, whose scenario may have changed in the meantime. */
-import { adaptFailure, describeError, InputFileError, readFailureFile } from '@barksim/fuzzer';
+import {
+  adaptFailure,
+  describeError,
+  describeFileError,
+  InputFileError,
+  readFailureFile,
+  replaceFailureFile,
+} from '@barksim/fuzzer';
 import { UndecidedFailureError, UsageError } from '@barksim/project';
-import { ScenarioError, type Failure, type Scenario } from '@barksim/sim-core';
+import { ENGINE_VERSION, ScenarioError, type Failure, type Scenario } from '@barksim/sim-core';
 import { replayAndSearch, type Limiter, type SearchedReplay } from './replay-and-search.ts';
 
 /**
- * Rejects with UsageError if the file is broken or outdated. Also rejects if a check can't reach a verdict, unless
- * `allowsUndecided` is set.
+ * Rejects with UsageError if the file is broken or doesn't fit the scenario. Also rejects if a check can't reach a
+ * verdict, unless `allowsUndecided` is set. A file from another engine version that passes is only flagged, so that an
+ * upgrade doesn't fail a test suite. `BARKSIM_RENEW=1` renews it instead.
  */
 export async function replaySavedFile(
   scenario: Scenario,
   file: string,
   limit: Limiter,
   { allowsUndecided = false } = {},
-): Promise<SearchedReplay> {
+): Promise<SearchedReplay & { readonly isOutdated: boolean }> {
   let saved: Failure;
   try {
     saved = readFailureFile(file);
@@ -32,14 +40,26 @@ export async function replaySavedFile(
   }
   const searched = await replayAndSearch(scenario, failure, limit);
   const { replay, similar } = searched;
-  const isGone = replay.failure === undefined && replay.divergence === undefined && similar === undefined;
-  if (isGone && replay.outcome === 'unchecked')
+  const passes = replay.failure === undefined && replay.divergence === undefined && similar === undefined;
+  if (passes && replay.outcome === 'unchecked')
     throw new UsageError(
       outdated(`no longer checks '${failure.violation.property}'`, 'Restore the check, update its name in the file'),
     );
-  if (isGone && replay.outcome === 'inconclusive' && !allowsUndecided)
+  if (passes && replay.outcome === 'inconclusive' && !allowsUndecided)
     throw new UndecidedFailureError(
       `cannot tell whether ${file} still fails, because a check is undecided: ${replay.report.inconclusive.join('; ')}`,
     );
-  return searched;
+  const isOutdated = passes && replay.outcome === 'outdated';
+  const renews = isOutdated && process.env['BARKSIM_RENEW'] === '1';
+  if (renews) renewFile(file, saved);
+  return { ...searched, isOutdated: isOutdated && !renews };
+}
+
+/** Replaces a file with this failure, marked with the current engine version. */
+export function renewFile(file: string, failure: Failure): void {
+  try {
+    replaceFailureFile(file, { ...failure, engine: ENGINE_VERSION });
+  } catch (error) {
+    throw new UsageError(`cannot renew ${file}: ${describeFileError(error)}`);
+  }
 }

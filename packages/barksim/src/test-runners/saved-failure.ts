@@ -3,6 +3,7 @@ import { describeFailure, PLAIN } from '@barksim/debugger';
 import { callWithin, describeError, findSavedFailures, SEED_LIMIT_MILLIS } from '@barksim/fuzzer';
 import { callFromEventLoop } from '@barksim/sim-core';
 import { describeDivergence } from '../output/divergence-text.ts';
+import { describeOutdated } from '../output/replay-text.ts';
 import { describeRefusals } from '../output/tested-text.ts';
 import type { Limiter } from '../runs/replay-and-search.ts';
 import { replaySavedFile } from '../runs/replay-saved-file.ts';
@@ -22,7 +23,7 @@ export function savedFailuresOf({ scenario, options }: Pick<SimulationTest, 'sce
   return findSavedFailures(failures, scenario.name);
 }
 
-/** Rejects with SimulationError if the bug is not fixed, or if the file is broken or outdated. */
+/** Rejects with SimulationError if the bug is not fixed, or if the file is broken or doesn't fit the scenario. */
 export async function checkSavedFailure(test: SimulationTest, file: string): Promise<void> {
   const { scenario, howToRepeat } = test;
   const { seedLimitMillis = SEED_LIMIT_MILLIS } = test.options;
@@ -30,9 +31,12 @@ export async function checkSavedFailure(test: SimulationTest, file: string): Pro
     callFromEventLoop(() => callWithin(seedLimitMillis, run, work, describeTrace)).catch((error) => {
       throw new SimulationError(`${scenario.name} cannot run ${file}: ${describeError(error)}`, error);
     });
-  const { replay, similar } = await replaySavedFile(scenario, file, limit, test.options).catch(withoutUsageStack);
+  const { replay, similar, isOutdated } = await replaySavedFile(scenario, file, limit, test.options).catch(
+    withoutUsageStack,
+  );
   if (replay.divergence !== undefined)
     throw new SimulationError(describeDivergence({ errorStyle: PLAIN, width: TEXT_WIDTH }, replay.divergence));
+  if (isOutdated) process.stderr.write(`barksim: ${describeOutdated(file)}\n`);
   const found = similar?.failure ?? replay.failure;
   if (found === undefined) return;
   const description = describeFailure(found, howToRepeat(found.seed), { width: TEXT_WIDTH });

@@ -25,8 +25,8 @@ it.each([
   ],
   [/^Inconclusive: .* decided: no budget\.$/, { outcome: 'inconclusive' }, { inconclusive: ['no budget'] }],
   [/^Nondeterministic: .* differ\.$/, { outcome: 'nondeterministic', isSameRun: false }, {}],
-  [/^Gone: paid no longer fails in the same run\.$/, { outcome: 'gone' }, {}],
-  [/^Accepted: paid still occurs/, { outcome: 'gone' }, { remarks: [{ title: 'sent' }, { title: 'paid' }] }],
+  [/^Not reproduced in the same run: paid\.$/, { outcome: 'not-reproduced' }, {}],
+  [/^Accepted: paid still occurs/, { outcome: 'not-reproduced' }, { remarks: [{ title: 'sent' }, { title: 'paid' }] }],
   [/the replay started over with real servers\.$/, { hasDroppedRecordings: true }, {}],
   [/no longer occur: a, b, c\.$/, {}, { unmatchedInterventions: ['a', 'b', 'c'] }],
   [/no longer occur: a, b, c and 1 more\.$/, {}, { unmatchedInterventions: ['a', 'b', 'c', 'd'] }],
@@ -53,9 +53,9 @@ it.each([
 });
 
 it('a failure still counts as reproduced if only a similar run hits it', () => {
-  const report = { ...reportWith({ outcome: 'gone' }), other: { failure: saved, file: 'b.json' } };
+  const report = { ...reportWith({ outcome: 'not-reproduced' }), other: { failure: saved, file: 'b.json' } };
   expect(describeReplay(terminal, report)).toMatch(
-    /replay b\.json\n\nReproduced: .* a variation of it \(seed 7\) still fails\.$/,
+    /replay b\.json\n\nReproduced: .* a variation of it \(seed 7\) still fails\.\nTo keep .* a\.json --renew$/,
   );
   expect(replayAsJson(report, 0)).toMatchObject({ outcome: 'reproduced', otherSeed: { seed: '7', file: 'b.json' } });
 });

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import type { Host, Scenario } from '@barksim/sim-core';
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { filesIn, SLOW, workingDirectory, writeProject } from '../../../../testing/test-kit.ts';
 import { assertHolds, type SimulationOptions } from '../../src/test-runners/assert-holds.ts';
 import { dice } from '../support/dice.ts';
@@ -86,6 +86,19 @@ describe('a saved failure', () => {
     expect(await run(diceWithBug((host) => host.random.next()))).toMatch(/^dice still fails when replaying /);
   });
 
+  it('only warns if it passes on another engine version, until it is renewed', async () => {
+    const file = await findBug();
+    const saved = fs.readFileSync(file, 'utf8');
+    edit(file, (failure) => (failure.engine = 'older'));
+    const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+    onTestFinished(() => write.mockRestore());
+    expect(await run(fixedDice)).toBe('');
+    expect(write).toHaveBeenCalledWith(expect.stringMatching(/another version of barksim.*BARKSIM_RENEW=1/));
+    vi.stubEnv('BARKSIM_RENEW', '1');
+    expect(await run(fixedDice)).toBe('');
+    expect(fs.readFileSync(file, 'utf8')).toBe(saved);
+  });
+
   it('is skipped for other scenarios, known bugs and BARKSIM_SEED', async () => {
     await findBug();
     expect(await run({ ...diceWithBug(), name: 'other' })).not.toContain('still fails');
@@ -166,7 +179,7 @@ export default defineScenario({
 
     fs.writeFileSync(file, PLAYER.replace('int(1, 6)', 'int(1, 5)'));
     const fixed = await barksim(['fuzz', 'dice', '--seeds', '1']);
-    expect(fixed).toMatchObject({ status: 0, stdout: expect.stringMatching(/^Saved failures: 1 fixed\n\n/) });
+    expect(fixed).toMatchObject({ status: 0, stdout: expect.stringMatching(/^Saved failures: 1 not reproduced\n\n/) });
 
     fs.writeFileSync(path.join(workingDirectory(), smallFile), '');
     expect(await barksim(['fuzz', 'dice'])).toMatchObject({
@@ -234,6 +247,23 @@ export default defineScenario({
       expect((await barksim(['fuzz', 'dice', ...FUZZ])).stderr).not.toContain('skipped');
     });
 
+    it('calls a passing file from another engine version outdated, until it is renewed', SLOW, async () => {
+      const file = path.resolve(workingDirectory(), await failAndChangeTo(FIXED));
+      edit(file, (failure) => delete failure.engine);
+      const outdated = { status: 4, stdout: expect.stringContaining('another version of barksim') };
+      for (const command of ['replay', 'shrink']) expect(await barksim([command, file])).toMatchObject(outdated);
+      expect(await barksim(['fuzz', 'dice', ...FUZZ])).toMatchObject({ status: 0, stderr: outdated.stdout });
+      expect((await barksim(['replay', file, '--renew'])).status).toBe(0);
+      expect((await barksim(['replay', file])).status).toBe(0);
+    });
+
+    it('renews a file with a similar run that still fails', SLOW, async () => {
+      const file = path.resolve(workingDirectory(), await failAndChangeTo(PLAYER));
+      edit(file, (failure) => (failure.options.untilMicros = 1));
+      expect((await barksim(['replay', file, '--renew'])).stdout).toMatch(/a variation of it.*\nRenewed: /s);
+      expect((await barksim(['replay', file])).stdout).toContain('same event, same fingerprint');
+    });
+
     it('does not mistake a removed check for a fix', SLOW, async () => {
       const file = await failAndChangeTo(PLAYER.replace('no six', 'no seven').replace('<= 5', '<= 6'));
       for (const command of ['replay', 'shrink'])
@@ -255,7 +285,7 @@ export default defineScenario({
     it('says that it cannot tell a fix from a removal if runs do not list the check', SLOW, async () => {
       const file = path.resolve(workingDirectory(), await failAndChangeTo(FIXED));
       fs.writeFileSync(file, JSON.stringify({ ...JSON.parse(fs.readFileSync(file, 'utf8')), isCheckListed: false }));
-      expect((await barksim(['replay', file])).stdout).toMatch(/^Gone: .*sure that the assertion/s);
+      expect((await barksim(['replay', file])).stdout).toMatch(/^Not reproduced .*sure that the assertion/s);
     });
   });
 

@@ -1,8 +1,9 @@
 /** Reads and writes failure files, which store a run as JSON. Users may edit them, so every field is validated. */
+import fs from 'node:fs';
 import path from 'node:path';
-import { FAILURE_FORMAT, failureFileName, formatFailure, type Failure } from '@barksim/sim-core';
+import { FAILURE_FORMAT, failureFileName, formatFailure, titleOf, type Failure } from '@barksim/sim-core';
 import { FAILURE_FILE } from './validate-failure.ts';
-import { readVersionedFile, writeWithDirectory, type FileFormat } from './versioned-file.ts';
+import { InputFileError, readVersionedFile, writeWithDirectory, type FileFormat } from './versioned-file.ts';
 
 const FORMAT: FileFormat = { ...FAILURE_FORMAT, description: 'a failure file', schema: FAILURE_FILE };
 
@@ -14,8 +15,8 @@ export function shrunkFileOf(original: string): string {
 }
 
 /**
- * Writes a failure file atomically and returns its path. Creates the directory if needed, and overwrites any earlier
- * file for the same run.
+ * Writes a failure file atomically and returns its path. Creates the directory if needed, and only overwrites a file
+ * for the same run. If another run has the name, the new file gets a number, as in `shop.seed-4.2.json`.
  *
  * @example
  * import { readFailureFile, writeFailureFile } from 'barksim';
@@ -23,15 +24,48 @@ export function shrunkFileOf(original: string): string {
  * const file = writeFailureFile('sim/failures', readFailureFile('failure.json'));
  */
 export function writeFailureFile(directory: string, failure: Failure): string {
-  return writeFailureAs(path.join(directory, failureFileName(failure)), failure);
+  const wanted = path.join(directory, failureFileName(failure));
+  const file = firstName(wanted, (name) => isUnused(name) || holdsRun(name, failure));
+  return replaceFailureFile(file, failure);
 }
 
-/** Writes a shrunk failure next to the original failure file and returns its path. */
+/** Writes a shrunk failure next to the original failure file and returns its path. Never overwrites another run. */
 export function writeShrunkFailure(original: string, shrunk: Failure): string {
-  return writeFailureAs(shrunkFileOf(original), shrunk);
+  const isFree = (name: string): boolean => (name === original ? !isFile(shrunkFileOf(name)) : isUnused(name));
+  const file = firstName(original, (name) => isFree(name) || holdsRun(shrunkFileOf(name), shrunk));
+  return replaceFailureFile(shrunkFileOf(file), shrunk);
 }
 
-function writeFailureAs(file: string, failure: Failure): string {
+/** Returns the first suitable name among `a.json`, `a.2.json`, `a.3.json` and so on. */
+function firstName(wanted: string, isSuitable: (name: string) => boolean): string {
+  let name = wanted;
+  for (let number = 2; !isSuitable(name); number += 1) name = wanted.replace(/(\.json)?$/, `.${number}.json`);
+  return name;
+}
+
+/** A shrunk file also reserves its original's name, because commands treat the two as one failure. */
+function isUnused(file: string): boolean {
+  return !isFile(file) && !isFile(shrunkFileOf(file));
+}
+
+function isFile(file: string): boolean {
+  return fs.existsSync(file) && fs.statSync(file).isFile();
+}
+
+/** Compares whole runs, because two bugs can break the same check at the same seed. */
+function holdsRun(file: string, { fingerprint, violation }: Failure): boolean {
+  try {
+    const saved = readFailureFile(file);
+    const isSameViolation = titleOf(saved.violation) === titleOf(violation) && saved.violation.seen === violation.seen;
+    return saved.fingerprint === fingerprint && isSameViolation;
+  } catch (error) {
+    if (error instanceof InputFileError) return false;
+    throw error;
+  }
+}
+
+/** Writes a failure to this exact path, whatever the file holds now, and returns the path. */
+export function replaceFailureFile(file: string, failure: Failure): string {
   writeWithDirectory(file, formatFailure(failure));
   return file;
 }

@@ -1,5 +1,6 @@
 /** Replays a failure from its plan and reports whether the bug is still there. */
 import {
+  ENGINE_VERSION,
   failureOf,
   isRuleOn,
   LAST_EVENTS_KEPT,
@@ -19,13 +20,17 @@ import {
 import { StaleRecordingError } from '@barksim/sim-core/internal';
 import type { Divergence } from '../divergence/compare-trails.ts';
 import { findDivergence } from '../divergence/find-divergence.ts';
+import { fullRuns } from './similar-runs.ts';
 
 export type ReplayOutcome =
   /** The same property is violated, though not necessarily at the same event. */
   | 'reproduced'
   /** A different property is violated. */
   | 'different'
-  | 'gone'
+  /** Nothing is violated. The bug may be fixed, or the run may now miss it. */
+  | 'not-reproduced'
+  /** Nothing is violated, but the failure comes from another version of the engine, which may be the only reason. */
+  | 'outdated'
   /** Nothing is violated, but the property that originally failed is no longer checked. */
   | 'unchecked'
   /** Nothing is violated, but a check was inconclusive. */
@@ -147,7 +152,8 @@ function outcomeOf(scenario: Scenario, failure: Failure, report: RunReport): Rep
   if (found !== undefined) return titleOf(found) === title ? 'reproduced' : 'different';
   if (!isStillChecked(scenario, failure, report)) return 'unchecked';
   // A shrunk failure is cut short, so skipped checks do not count.
-  return report.inconclusive.length > 0 ? 'inconclusive' : 'gone';
+  if (report.inconclusive.length > 0) return 'inconclusive';
+  return failure.engine === ENGINE_VERSION ? 'not-reproduced' : 'outdated';
 }
 
 function isStillChecked(scenario: Scenario, failure: Failure, report: RunReport): boolean {
@@ -158,51 +164,6 @@ function isStillChecked(scenario: Scenario, failure: Failure, report: RunReport)
   if (!isRuleOn(scenario.disabledRules, property as Rule, group)) return false;
   const lists = ({ tested }: RunReport): boolean => Object.hasOwn(tested.checks, property);
   if (failure.isCheckListed !== true || lists(report)) return true;
-  // A shrunk run may now end before it reaches the check. The first two of these runs are the likeliest to reach it.
-  return runsAfterChange(scenario, failure)
-    .slice(0, 2)
-    .some(({ seed, options }) => lists(runSeed(scenario, seed, options)));
-}
-
-/** A run that might reproduce a saved failure. */
-export interface ReplayRun {
-  readonly seed: string;
-  readonly options: RunOptions;
-}
-
-/** Returns the run from before shrinking. Undefined if the failure wasn't shrunk or no seed reproduces that run. */
-function runAsFound(failure: Failure): ReplayRun | undefined {
-  if (failure.foundIn === undefined || failure.failingSeed === undefined) return undefined;
-  const { plan: _plan, untilMicros: _until, ...others } = replayOptions(failure);
-  const { seed, ...options } = failure.failingSeed;
-  return { seed, options: { ...others, ...options } };
-}
-
-/** Number of additional seeds to try with a saved failure's plan. */
-export const OTHER_SEEDS = 20;
-
-/**
- * Returns the runs that might still reproduce a saved failure after the program has changed:
- *
- * - the saved run, extended to its normal length, because the violation may now happen later
- * - the seed that originally failed, if the failure was shrunk
- * - the same plan with other seeds, because message timing may have changed
- *
- * Only violations of the same property count, since the shrinker's changes (dropped messages, for example) can break
- * other properties, such as progress, in a longer run.
- */
-export function runsAfterChange(scenario: Scenario, failure: Failure): ReplayRun[] {
-  // The replay already regenerated this plan, and other seeds would produce the same run.
-  if (failure.plan.sharedSeed !== undefined) return [];
-  const saved = replayOptions(failure);
-  const untilMicros = Math.max(failure.options.untilMicros, usualEndMicros(scenario, failure.plan));
-  const options = { ...saved, plan: withoutServerRecordings(failure.plan), untilMicros };
-  const found = runAsFound(failure);
-  // Derive the seeds from the fingerprint, so that different failures don't overwrite each other's files.
-  const first = BigInt(`0x${failure.fingerprint.slice(0, 8)}`);
-  return [
-    { seed: failure.seed, options },
-    ...(found === undefined ? [] : [found]),
-    ...Array.from({ length: OTHER_SEEDS }, (_, position) => ({ seed: String(first + BigInt(position)), options })),
-  ];
+  // A shrunk run may now end before it reaches the check.
+  return fullRuns(scenario, failure).some(({ seed, options }) => lists(runSeed(scenario, seed, options)));
 }

@@ -115,6 +115,7 @@ export const FAILURE_FILE = fields(
     lastEvents: listOf(traceLine),
   },
   {
+    engine: text,
     ruleSeed: text,
     failingSeed: fields({ seed: text }, { untilMicros: count, liveness: trueOrFalse, onlyHarm: trueOrFalse }),
     commit: fields({ hash: commitHash, isDirty: trueOrFalse }),

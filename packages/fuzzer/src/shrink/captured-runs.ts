@@ -1,6 +1,7 @@
 /** Shrinks a failure that was captured from a real cluster. */
 import { MILLISECOND } from '@barksim/sim-core';
-import { movedEarlier, timesOf } from './earlier-times.ts';
+import { timesOf } from '../fault-times.ts';
+import { movedEarlier } from './earlier-times.ts';
 import { changePlan, withoutParts, type Candidate, type FailingRun, type Stage } from './failing-run.ts';
 
 const SEEDS_WITHOUT_SCHEDULE = 200;

@@ -1,5 +1,6 @@
 /** Moves a plan's faults and workload to earlier times. */
-import type { Fault, Micros, Plan, PlannedWork } from '@barksim/sim-core';
+import type { Micros, Plan, PlannedWork } from '@barksim/sim-core';
+import { moveFaults } from '../fault-times.ts';
 import { changePlan, type FailingRun, type Stage, type StageContext } from './failing-run.ts';
 
 /** Shifts the plan earlier, to remove all or half of the idle time that shrinking has left at its start. */
@@ -17,11 +18,6 @@ function firstMicrosOf(plan: Plan, work: PlannedWork | undefined): Micros {
   return Math.min(...plan.faults.map(({ at }) => at), ...(work?.itemsOf(plan) ?? []).map(({ atMicros }) => atMicros));
 }
 
-/** Returns the start of a fault, and its end if it has one. */
-export function timesOf(fault: Fault): Micros[] {
-  return 'until' in fault && typeof fault.until === 'number' ? [fault.at, fault.until] : [fault.at];
-}
-
 /** Returns a plan update that moves everything after `afterMicros` earlier by `byMicros`. */
 export function movedEarlier(plan: Plan, afterMicros: Micros, byMicros: Micros, work?: PlannedWork): Partial<Plan> {
   const { inputs, faults } = plan;
@@ -31,9 +27,6 @@ export function movedEarlier(plan: Plan, afterMicros: Micros, byMicros: Micros, 
   return {
     ...(inputs && { inputs: moveAll(inputs) }),
     ...work?.replaceItems(plan, moveAll(work.itemsOf(plan))),
-    faults: faults.map((fault) => {
-      const [at, until] = timesOf(fault).map(moved);
-      return { ...fault, at: at!, ...(until !== undefined && { until }) };
-    }),
+    faults: moveFaults(faults, moved),
   };
 }

@@ -44,7 +44,7 @@ it('uses the real server after the schema or the code changes', async () => {
   await expect(replay(saved, WITHOUT_SERVERS)).rejects.toThrow('BARKSIM_POSTGRES is /none');
   writeProject({ 'schema.sql': SCHEMA, 'app.mjs': APP.replace('(rows[0].balance + 1)', "'balance + 1'") });
   await expect(replay(saved, WITHOUT_SERVERS)).rejects.toThrow('BARKSIM_POSTGRES is /none');
-  expect(await replay(saved)).toMatchObject({ outcome: 'gone' });
+  expect(await replay(saved)).toMatchObject({ outcome: 'not-reproduced' });
 });
 
 it('replays if it comes from another server version, even with changed code', async () => {

@@ -42,7 +42,7 @@ describe('a lost update without a check', () => {
 
   it('is compared with new serial runs after the data format changes', SLOW, async () => {
     expect((await replay(bank.racyWithField)).outcome).toBe('reproduced');
-    expect((await replay(bank.fixed)).outcome).toBe('gone');
+    expect((await replay(bank.fixed)).outcome).toBe('not-reproduced');
   });
 
   it('is not considered fixed if its call is renamed, requests are refused or the option is off', SLOW, async () => {
@@ -52,7 +52,7 @@ describe('a lost update without a check', () => {
   });
 
   it('can be ignored by its field, or accepted by its title', SLOW, async () => {
-    expect((await replay(bank.ignoring)).outcome).toBe('gone');
+    expect((await replay(bank.ignoring)).outcome).toBe('not-reproduced');
     expect((await replay(bank.accepting)).report.remarks).toMatchObject([{ kind: 'accepted', title: bank.RACE }]);
   });
 });

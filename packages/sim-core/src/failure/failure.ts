@@ -6,6 +6,7 @@ import type { RunOptions, RunReport } from '../run/run.ts';
 import type { Plan, Scenario } from '../run/scenario.ts';
 import type { Micros } from '../values/time.ts';
 import type { TraceLine } from '../trace/trace-line.ts';
+import { ENGINE_VERSION } from './engine-version.ts';
 import type { Story } from './story.ts';
 
 export interface Failure {
@@ -24,6 +25,8 @@ export interface Failure {
   readonly ruleSeed?: string;
   /** The commit that was checked out when the file was saved. Absent outside a Git repository. */
   readonly commit?: Commit;
+  /** The version of barksim's engine that produced the run, or that the file was last renewed for. */
+  readonly engine?: string;
   readonly options: FailureOptions;
   /** Node names, indexed by the node ids that faults refer to. */
   readonly nodeNames: readonly string[];
@@ -100,6 +103,7 @@ export function failureOf(scenario: Scenario, report: RunReport, options?: RunOp
     scenario: report.scenario,
     seed: report.seed,
     ...(options !== undefined && options.plan === undefined && { failingSeed: seedRunOf(report.seed, options) }),
+    engine: ENGINE_VERSION,
     options: { untilMicros: report.untilMicros, bug: report.bug ?? null, strict: report.strict },
     nodeNames: nodeNamesOf(scenario, report.plan, report.bug),
     plan: {

@@ -170,7 +170,7 @@ function savedFailures({ style }: Terminal, { saved }: CampaignReport): string {
     failure ? [[printable(titleOf(failure.violation)), savedFile]] : [],
   );
   const title = style.strong('Saved failures');
-  if (rows.length === 0) return `${title}: ${saved.length} fixed`;
+  if (rows.length === 0) return `${title}: ${saved.length} not reproduced`;
   return `${title}: ${style.bad(`${rows.length} of ${saved.length} not fixed`)}\n${alignedRows(rows)}`;
 }
 

@@ -5,7 +5,7 @@ import type { InferredOptionTypes } from 'yargs';
 import { payloadDescriberOf, replayWithBreak, targetOfFailure } from '@barksim/debugger';
 import type { ReplayOutcome } from '@barksim/fuzzer';
 import { asHarnessError, UsageError } from '@barksim/project';
-import { callFromEventLoop, replayOptions } from '@barksim/sim-core';
+import { callFromEventLoop, replayOptions, type Failure } from '@barksim/sim-core';
 import { isCaptureFolder } from '../../cli/capture-folder.ts';
 import { defineCommand, refuseOptions } from '../../cli/command.ts';
 import { readFailure, readFailureToReplay, type FailureWithScenario } from '../../cli/failure-file.ts';
@@ -24,13 +24,14 @@ import { EXIT, type ExitStatus } from '../../exit-status.ts';
 import { asInteger, parseValue } from '../../input/option-values.ts';
 import { describeDivergence } from '../../output/divergence-text.ts';
 import { Narration } from '../../output/narration.ts';
-import { checkOutDirectory, saveFailure } from '../../output/out-directory.ts';
+import { checkOutDirectory, saveFailure, warnOfCredentials } from '../../output/out-directory.ts';
 import { withRunProgress } from '../../output/progress.ts';
 import { describeReplay, outcomeOf, replayAsJson } from '../../output/replay-text.ts';
 import { print, printError, printJson, type Terminal } from '../../output/terminal.ts';
 import { TraceFile } from '../../output/trace-file.ts';
-import { currentCommit } from '../../project/commit.ts';
-import { replayAndSearch, type Limiter } from '../../runs/replay-and-search.ts';
+import { currentCommit, withCommit } from '../../project/commit.ts';
+import { replayAndSearch, type Limiter, type SearchedReplay } from '../../runs/replay-and-search.ts';
+import { renewFile } from '../../runs/replay-saved-file.ts';
 import { addStory } from '../../runs/runs.ts';
 import { replayCapture } from './replay-capture.ts';
 
@@ -38,9 +39,14 @@ const OPTIONS = {
   'inspect-brk': {
     type: 'string',
     requiresArg: false,
-    conflicts: ['trace', 'notes', 'events', 'seed-time', 'out', 'json'],
+    conflicts: ['trace', 'notes', 'events', 'seed-time', 'out', 'json', 'renew'],
     describe:
       'Wait for a debugger such as Chrome, then stop at the likely cause. Use --inspect-brk=N to stop at event N',
+  },
+  renew: {
+    type: 'boolean',
+    conflicts: ['out'],
+    describe: 'Update the file for this version of barksim. If a similar run still fails, the file gets that run',
   },
   trace: TRACE_OPTION,
   notes: NOTES_OPTION,
@@ -70,7 +76,11 @@ export const replayCommand = defineCommand({
     const { terminal, ...catalog } = await withScenarioOptions(given, args);
     if (args.out !== undefined) checkOutDirectory(args.out);
     if (isCaptureFolder(args.file)) {
-      refuseOptions(args, ['inspect-brk'], 'needs a failure file: to get one, replay the folder without this option');
+      refuseOptions(
+        args,
+        ['inspect-brk', 'renew'],
+        'needs a failure file: to get one, replay the folder without this option',
+      );
       return replayCapture({ ...catalog, terminal }, args);
     }
     const { file, 'inspect-brk': breakAt } = args;
@@ -82,7 +92,8 @@ export const replayCommand = defineCommand({
 const STATUS: Readonly<Record<ReplayOutcome, ExitStatus>> = {
   reproduced: EXIT.violation,
   different: EXIT.violation,
-  gone: EXIT.pass,
+  'not-reproduced': EXIT.pass,
+  outdated: EXIT.inconclusive,
   unchecked: EXIT.usage,
   inconclusive: EXIT.inconclusive,
   nondeterministic: EXIT.harness,
@@ -97,7 +108,7 @@ async function replay(terminal: Terminal, read: FailureWithScenario, args: Repla
   const startedAt = performance.now();
   const saved = { scenario, seed: failure.seed, options: replayOptions(failure) };
   const seed = failure.failingSeed?.seed ?? null;
-  const { replay: replayed, similar } = await withRunProgress(terminal, 'replaying', () =>
+  const searched = await withRunProgress(terminal, 'replaying', () =>
     replayAndSearch(scenario, failure, limit, { trace, narration }),
   )
     .then((ended) => {
@@ -106,9 +117,13 @@ async function replay(terminal: Terminal, read: FailureWithScenario, args: Repla
     })
     .catch(asHarnessError(`cannot replay ${file}`, { scenario: failure.scenario, seed, outcome: 'error' }))
     .finally(() => narration?.print(terminal, saved));
-  const directory = args.out ?? path.dirname(file);
-  const other = similar && { failure: similar.failure, file: saveFailure(terminal, directory, similar.failure) };
-  const report = { saved: failure, file, replay: replayed, commit: currentCommit(), other };
+  const { replay: replayed, similar, similarCount } = searched;
+  const isRenewed = args.renew === true && renew(terminal, file, failure, searched);
+  const other = similar && {
+    failure: similar.failure,
+    file: isRenewed ? file : saveFailure(terminal, args.out ?? path.dirname(file), similar.failure),
+  };
+  const report = { saved: failure, file, replay: replayed, commit: currentCommit(), other, similarCount, isRenewed };
   if (args.json === true) printJson(terminal, replayAsJson(report, Math.round(performance.now() - startedAt)));
   else
     print(
@@ -118,6 +133,20 @@ async function replay(terminal: Terminal, read: FailureWithScenario, args: Repla
   if (replayed.divergence !== undefined) printError(terminal, describeDivergence(terminal, replayed.divergence));
   const status = STATUS[outcomeOf(report)];
   return trace?.report(terminal, status) ?? status;
+}
+
+/**
+ * Stores the run that reproduces the failure in its file. If there is none, only updates an outdated engine version.
+ * Returns whether it wrote the file.
+ */
+function renew(terminal: Terminal, file: string, saved: Failure, searched: SearchedReplay): boolean {
+  const { outcome, failure } = searched.replay;
+  const found = outcome === 'reproduced' ? failure : searched.similar?.failure;
+  if (found === undefined && outcome !== 'outdated') return false;
+  const renewed = found === undefined ? saved : withCommit(found);
+  renewFile(file, renewed);
+  warnOfCredentials(terminal, renewed, file);
+  return true;
 }
 
 /** Replays a failure under the Node.js inspector. `typed` is the value of `--inspect-brk`, which may be empty. */

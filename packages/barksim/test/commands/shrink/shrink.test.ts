@@ -63,7 +63,7 @@ describe('shrink', () => {
     const ended = await barksim(['shrink', 'fixed.json', ...LIMIT]);
     expect(ended).toMatchObject({
       status: 0,
-      stdout: expect.stringContaining(`Gone: ${failure.violation.property} no longer fails.`),
+      stdout: expect.stringContaining(`Not reproduced in the saved run: ${failure.violation.property}.`),
     });
   });
 });
