@@ -31,6 +31,20 @@ describe('a credential', () => {
     expect(secretsOf().mask(holding('k7Qz'))).toEqual(holding('****'));
   });
 
+  it('is masked as a key, without merging entries or hiding a field that it starts with', () => {
+    const { mask } = secretsOf({ A_TOKEN: 'response-k7Qz', B_TOKEN: 'response-w9Xy' });
+    const masked = mask({ 'response-k7Qz': 1, 'response-w9Xy': 2, response: 3 });
+    expect(masked).toEqual({ '*************': 1, '************* #2': 2, response: 3 });
+  });
+
+  it('is masked as a key of a message that was shown before the credential was known', () => {
+    const { mask } = secretsOf();
+    const message = { type: 'login', password: 'k7Qz', abcd1234: 1 };
+    mask(message);
+    mask({ cookie: 'abcd1234' });
+    expect(Object.keys(mask(message))).toEqual(['type', 'password', '********']);
+  });
+
   it('is masked in a state with cycles, and again after that state changes', () => {
     const { mask } = secretsOf();
     const root = { password: 'k7Qz', count: 1, children: [] as object[] };

@@ -45,6 +45,12 @@ describe('changes', () => {
     ]);
   });
 
+  it('under a secret key hide the key and show the value', () => {
+    const mask = <Value>(value: Value): Value => JSON.parse(JSON.stringify(value).replace('k7Qz', '****'));
+    const change = { before: {}, after: undefined, patches: [{ op: 'add' as const, path: ['k7Qz'], value: 1 }] };
+    expect(describeChange(change, mask)).toEqual([{ path: '****', before: undefined, after: '1' }]);
+  });
+
   it('to a value show the old and new values', () => {
     expect(describeOne({ term: 2 }, { op: 'replace', path: ['term'], value: 3 })).toEqual([
       { path: 'term', before: '2', after: '3' },

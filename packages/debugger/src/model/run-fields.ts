@@ -176,7 +176,7 @@ export class RunFields {
     return [...new Set([...old.keys(), ...now.keys()])].flatMap((key) => {
       const entry = now.get(key);
       if (isSameValue(old.get(key), entry)) return [];
-      // Masking a state doesn't mask its keys, which can be credentials too.
+      // A key can be a credential too.
       const change = { since, key: this.#mask(key) };
       if (entry === undefined) return change;
       const place = [...path, change.key];

@@ -28,10 +28,10 @@ export function describeChange(change: StateChange, mask: Mask, ids?: ValueOptio
     const parent = lookUp(change.before, path.slice(0, -1));
     // A Set's members have no path of their own.
     if (parent.found && parent.value instanceof Set)
-      return { path: formatPath(path.slice(0, -1)), before: op === 'remove' ? show(value) : undefined, after };
+      return { path: mask(formatPath(path.slice(0, -1))), before: op === 'remove' ? show(value) : undefined, after };
     const old = lookUp(change.before, path);
     const before = old.found && op !== 'add' ? show(old.value) : undefined;
-    return { path: formatPath(path, (at) => ids?.nameOfKey(steps.slice(0, at), steps[at])), before, after };
+    return { path: mask(formatPath(path, (at) => ids?.nameOfKey(steps.slice(0, at), steps[at]))), before, after };
   });
 }
 

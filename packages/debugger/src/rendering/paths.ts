@@ -54,5 +54,6 @@ export type Mask = <Value>(value: Value) => Value;
 /** Redacts credentials in `value`. The path is needed because a field name like `password` may be the only clue. */
 export function maskAt(mask: Mask, path: readonly unknown[], value: unknown): unknown {
   const name = path.findLast((step) => typeof step === 'string') ?? '';
-  return mask({ [name]: value })[name];
+  // The name may be masked too.
+  return Object.values(mask({ [name]: value }))[0];
 }

@@ -20,6 +20,8 @@ export interface TextMask {
   refresh(): void;
   /** Masks the credentials in a string. Set `isOpen` if it may be a fragment of a longer string. */
   maskText(text: string, isOpen?: boolean): string;
+  /** Masks the credentials in an object's key. A key that is only the start of a credential stays as it is. */
+  maskKey(key: string): string;
   isSecretField(name: string): boolean;
   /** Masks a field's value. A secret field's value is then masked everywhere else too, unless `isGuess` is set. */
   maskField(name: string, value: string, isGuess?: boolean): string;
@@ -125,6 +127,7 @@ export class Secrets {
   /** Updates and returns a message's shared masked copy, since more credentials may have been discovered. */
   #updateCopy(message: object, masked: object): object {
     const copy = Object.assign(this.#copies?.get(message) ?? masked, masked);
+    for (const key of Object.keys(copy)) if (!Object.hasOwn(masked, key)) Reflect.deleteProperty(copy, key);
     (this.#copies ??= new WeakMap()).set(message, copy);
     const piece = STREAM_PIECES.get(message);
     if (piece !== undefined) STREAM_PIECES.set(copy, piece);
@@ -151,7 +154,18 @@ export class Secrets {
       copy ??= { ...value };
       copy[key] = masked;
     }
-    return copy ?? value;
+    return this.#maskKeys(copy ?? fields);
+  }
+
+  /** Masks credentials that are used as keys. Keys that then look the same are numbered, so that no entry is lost. */
+  #maskKeys(fields: Readonly<Record<string, unknown>>): object {
+    const keys = Object.keys(fields);
+    const masked = keys.map((key) => this.texts!.maskKey(key));
+    if (unlessSame(masked, keys) === keys) return fields;
+    const entries = new Map<string, unknown>();
+    for (const [at, key] of masked.entries())
+      entries.set(entries.has(key) ? `${key} #${at + 1}` : key, fields[keys[at]!]);
+    return Object.fromEntries(entries);
   }
 
   /** Redacts a list's items. Two-item arrays are treated as possible key-value pairs, as in a serialized Map. */

@@ -19,6 +19,8 @@ import { findInVariable, findPlaces, findTokens, findValues, valuesIn } from './
 
 /** The minimum length of a credential found in a column or header. Shorter values are often ordinary words. */
 const MIN_COLUMN_VALUE_LENGTH = 6;
+/** A shorter credential isn't masked in an object's key, because it could match an ordinary field name. */
+const MIN_KEY_LENGTH = 8;
 
 function withStars(text: string, spans: readonly Span[]): string {
   const found = spans.map((span) => ({ span }));
@@ -84,6 +86,14 @@ export class Mask {
     if (spans.length === 0) return text;
     const hidden = spans.filter((span) => !isPublic(text.slice(...span)));
     return withStars(text, hidden);
+  }
+
+  /** Masks whole credentials in an object's key, so that the password `response-secret` doesn't hide `response`. */
+  maskKey(key: string): string {
+    if (key.length < MIN_KEY_LENGTH) return key;
+    const spans = [...findPlaces(key), ...findTokens(key), ...this.#findValues(key, 'whole').map(({ span }) => span)];
+    const hidden = spans.filter(([from, to]) => to - from >= MIN_KEY_LENGTH && this.#mayBeSecret(key.slice(from, to)));
+    return withStars(key, hidden);
   }
 
   isSecretField(name: string): boolean {
