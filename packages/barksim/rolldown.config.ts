@@ -246,7 +246,7 @@ function digestOfBuild(): string {
 const ENGINE = '{sim-core,checkers,wire,authoring,processes,servers,services,barkfs-nodes,scenarios}';
 
 /**
- * Hashes everything that decides how a seed runs. A sample of fingerprints would miss changes that only some runs reach.
+ * Hashes everything that decides how a seed runs. A sample of fingerprints would miss changes that few runs reach.
  * The code is minified first, so that comments, types, formatting and local names don't count.
  */
 function engineVersion(): string {
