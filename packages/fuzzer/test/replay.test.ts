@@ -121,7 +121,7 @@ describe('similar runs', () => {
   const movable: Scenario = { ...tokenRing, roundScopeOf: () => scope };
 
   /** Lists the runs for a shrunk failure, pretending that each takes this many events. */
-  function runsOf(scenario: Scenario, events = 5_000): SimilarRun[] {
+  function runsOf(scenario: Scenario, events = 10_000): SimilarRun[] {
     const runs = similarRuns(scenario, {
       ...failure,
       plan: { ...failure.plan, faults },

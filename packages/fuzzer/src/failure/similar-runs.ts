@@ -22,7 +22,7 @@ export interface SimilarRun {
 }
 
 /** The limits on all short runs together. */
-const BUDGETS = { cheap: { events: 500_000, runs: 500 }, costly: { events: 20_000, runs: 40 } };
+const BUDGETS = { cheap: { events: 1_000_000, runs: 500 }, costly: { events: 20_000, runs: 40 } };
 /** The number of short runs to try even if they take more events than the budget allows. */
 const MIN_SHORT_RUNS = 20;
 /** Each run picks one of these limits, in percent, on how much the gaps between its fault times grow or shrink. */
@@ -47,6 +47,7 @@ export function* similarRuns(scenario: Scenario, failure: Failure): Generator<Si
   const range = movableRange(scenario, failure);
   const random = new SeededStreams(failure.fingerprint).stream('similar-runs');
   const budget = BUDGETS[hasCostlyRuns(scenario) ? 'costly' : 'cheap'];
+  let newSeed = Number.parseInt(failure.fingerprint.slice(0, 8), 16);
   let events = 0;
   for (let turn = 0; turn < (events < budget.events ? budget.runs : MIN_SHORT_RUNS); turn += 1) {
     const moves = range !== undefined && turn % 2 === 1;
@@ -55,7 +56,8 @@ export function* similarRuns(scenario: Scenario, failure: Failure): Generator<Si
     const endMicros = Math.ceil(savedEnd * LENGTHS[turn % LENGTHS.length]!) + Math.max(0, after - before);
     const untilMicros = Math.min(endMicros, options.untilMicros!);
     const plan = { ...options.plan!, faults: moveFaults(faults, (time) => times.get(time) ?? time) };
-    const seed = moves && turn % 4 === 1 ? failure.seed : String(random.int(0, 999_999_999));
+    if (!moves) newSeed += 1;
+    const seed = moves && turn % 4 === 1 ? failure.seed : String(newSeed);
     const report = yield { seed, options: { ...options, plan, untilMicros } };
     events += report.events + report.extraWork;
   }
