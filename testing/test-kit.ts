@@ -37,6 +37,24 @@ export function sampled<T>(items: readonly T[], count: number): readonly T[] {
   return Array.from({ length: count }, (_, index) => items[Math.floor((index * items.length) / count)]!);
 }
 
+/**
+ * Tries seeds from 0 upward, and returns the first result that `accepts` takes. Use it instead of a hard-coded seed,
+ * which stops working as soon as a random draw changes.
+ *
+ * @example await searchSeeds((seed) => runSeed(shop, seed), ({ verdict }) => verdict === 'violation');
+ */
+export async function searchSeeds<T>(
+  run: (seed: string) => T | Promise<T>,
+  accepts: (result: T) => boolean,
+  limit = 100,
+): Promise<T> {
+  for (let seed = 0; seed < limit; seed += 1) {
+    const result = await run(String(seed));
+    if (accepts(result)) return result;
+  }
+  throw new Error(`none of the first ${limit} seeds satisfies ${String(accepts)}`);
+}
+
 let temporaryRoot: string | undefined;
 
 /** Returns a new folder that lasts until the test file ends. Programs in it can import the package's dependencies. */
