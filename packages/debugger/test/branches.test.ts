@@ -1,4 +1,12 @@
-import { runSeed, SECOND, Timeline, type TimelineEvent, type TraceLine } from '@barksim/sim-core';
+import {
+  QUIET_LINK,
+  runSeed,
+  SECOND,
+  Timeline,
+  type Scenario,
+  type TimelineEvent,
+  type TraceLine,
+} from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { ChangeError, type BranchChange } from '../src/branches/change.ts';
 import { runBranch } from '../src/branches/run-branch.ts';
@@ -70,7 +78,9 @@ describe('a branch', () => {
   });
 
   it('can use different random numbers after an event', () => {
-    const branch = runBranch(timeline, { action: 'reseed', event: rumor, seed: 'other' });
+    const build: Scenario['build'] = (plan) => ({ ...scenario.build(plan), network: { defaults: QUIET_LINK } });
+    const withRandomDelays = new Timeline({ ...scenario, build }, '7');
+    const branch = runBranch(withRandomDelays, { action: 'reseed', event: rumor, seed: 'other' });
     expect(branch.firstDifference).toBeGreaterThan(rumor);
     expect(branch.firstDifference).toBeLessThan(rumor + 20);
   });

@@ -10,13 +10,13 @@ describe('why', () => {
   it('shows the events that sent the message and wrote the state that the handler read', async () => {
     expect(await answerTo(target, 'goto 357', 'why')).toBe(
       [
-        "#357  1.950535s  n1 <- n2  rumor  { text: 'n2-20' }",
+        "#357  1.950322s  n3 <- n2  rumor  { text: 'n2-20' }",
         'the event that sent it',
         '  #356  1.949883s  n2  timer tell',
         'the events that last wrote the state it read',
-        "  #343  1.899880s  n1 <- n3  rumor  { text: 'n3-18' }",
+        "  #346  1.900373s  n3 <- n1  rumor  { text: 'n1-18' }",
         '       rumors.length',
-        "  #336  1.850532s  n1 <- n2  rumor  { text: 'n2-19' }",
+        "  #336  1.850331s  n3 <- n2  rumor  { text: 'n2-19' }",
         '       heardFrom[1]',
       ].join('\n'),
     );
@@ -32,7 +32,7 @@ describe('why', () => {
 describe('blame', () => {
   it('shows the event that last changed a value', async () => {
     expect(await answerTo(target, 'goto end', 'blame n1 rumors[2]')).toBe(
-      ["n1 rumors[2] has been 'n2-1' since:", "  #26  0.200325s  n1 <- n2  rumor  { text: 'n2-1' }"].join('\n'),
+      ["n1 rumors[2] has been 'n3-1' since:", "  #26  0.200276s  n1 <- n3  rumor  { text: 'n3-1' }"].join('\n'),
     );
   });
 

@@ -82,7 +82,7 @@ describe('a Mermaid diagram', () => {
 
   it.each(MODES)('of $what can be parsed', async ({ isComplete }) => {
     const messages = await parseMermaid(exportAs('mermaid', isComplete));
-    expect(messages).toContainEqual(expect.objectContaining({ from: 'n1', to: 'n3', message: 'rumor' }));
+    expect(messages).toContainEqual(expect.objectContaining({ from: 'n3', to: 'n1', message: 'rumor' }));
   });
 
   it('escapes special characters in names and text', async () => {

@@ -9,7 +9,7 @@ const target: DebugTarget = { scenario: relayScenario(25), seed: '7' };
 
 describe('state', () => {
   it("shows a node's state, including Maps and Sets", async () => {
-    expect(await answerTo(target, 'goto 12', 'state n3')).toBe(
+    expect(await answerTo(target, 'goto 13', 'state n3')).toBe(
       [
         'n3: {',
         "  rumors: [ 'n1-0', 'n2-0' ],",
@@ -22,12 +22,12 @@ describe('state', () => {
   });
 
   it('shows the value at a path of fields, indexes and Map keys', async () => {
-    expect(await answerTo(target, 'goto 12', 'state n3 rumors[1]')).toBe("n3 rumors[1]: 'n2-0'");
-    expect(await answerTo(target, 'goto 12', 'state n3 heardFrom.1')).toBe('n3 heardFrom[1]: 1');
+    expect(await answerTo(target, 'goto 13', 'state n3 rumors[1]')).toBe("n3 rumors[1]: 'n2-0'");
+    expect(await answerTo(target, 'goto 13', 'state n3 heardFrom.1')).toBe('n3 heardFrom[1]: 1');
   });
 
   it("defaults to the current event's node", async () => {
-    expect(await answerTo(target, 'goto 12', 'state')).toMatch(/^n3: /);
+    expect(await answerTo(target, 'goto 13', 'state')).toMatch(/^n3: /);
   });
 
   it('shows the last state of a node that is down', async () => {
@@ -35,13 +35,13 @@ describe('state', () => {
   });
 
   it('suggests a name if a node or field is unknown', async () => {
-    expect(await answerTo(target, 'goto 12', 'state n3 rumros')).toBe(
+    expect(await answerTo(target, 'goto 13', 'state n3 rumros')).toBe(
       'error: the state has no "rumros"; did you mean rumors?',
     );
-    expect(await answerTo(target, 'goto 12', 'state n3 x')).toBe(
+    expect(await answerTo(target, 'goto 13', 'state n3 x')).toBe(
       'error: the state has no "x": expected one of rumors, heardFrom, asked, nextRumor',
     );
-    expect(await answerTo(target, 'goto 12', 'state n3 rumors[')).toContain('invalid path');
+    expect(await answerTo(target, 'goto 13', 'state n3 rumors[')).toContain('invalid path');
     expect(await answerTo(target, 'state n7')).toBe("error: unknown node 'n7'; did you mean n1 or n2 or n3?");
     expect(await answerTo(target, 'state')).toBe('error: this event has no node: expected one of n1, n2, n3');
   });
@@ -55,7 +55,7 @@ describe('changed', () => {
   });
 
   it('shows new members of a Set', async () => {
-    expect(await answerTo(target, 'goto 12', 'changed')).toBe('n3 changed:\n  asked  new: 1');
+    expect(await answerTo(target, 'goto 13', 'changed')).toBe('n3 changed:\n  asked  new: 1');
   });
 
   it('reports that the handler threw', async () => {
@@ -78,7 +78,7 @@ describe('the other commands', () => {
     expect(await answerTo(target, 'goto 2', 'flight')).toMatch(/^ {2}arrives 0\.10\d+s {2}n\d -> n\d {2}rumor/);
     expect(await answerTo(target, 'goto 2', 'flight n1')).not.toMatch(/n2 -> n3|n3 -> n2/);
     expect(await answerTo(target, 'flight')).toBe('No messages in flight.');
-    const fires = (await answerTo(target, 'goto 12', 'timers'))
+    const fires = (await answerTo(target, 'goto 13', 'timers'))
       .split('\n')
       .map((line) => /fires (\S+)s/.exec(line)?.[1]);
     expect(fires).toEqual(fires.toSorted());
@@ -86,7 +86,7 @@ describe('the other commands', () => {
   });
 
   it('show which data on a disk is durable', async () => {
-    expect(await answerTo(target, 'goto 12', 'disk n1')).toBe(
+    expect(await answerTo(target, 'goto 13', 'disk n1')).toBe(
       [
         'n1: 2 writes are not durable, sync in progress',
         '  log rumors  1..2, durable: 1..1',
@@ -100,15 +100,15 @@ describe('the other commands', () => {
   });
 
   it("show each clock's offset and drift", async () => {
-    expect(await answerTo(target, 'goto 12', 'clocks')).toContain(
-      'n3  wall 0.111596s  (+0.010020s)  monotonic 0.101596s  drifts 200 ppm',
+    expect(await answerTo(target, 'goto 13', 'clocks')).toContain(
+      'n3  wall 0.111656s  (+0.010020s)  monotonic 0.101656s  drifts 200 ppm',
     );
   });
 
   it("show each fault's status and node names", async () => {
     const answer = await answerTo(target, 'next crash', 'faults');
     expect(answer).toMatch(/active +crash +at 0\.450000s, on n2 until 0\.650000s/);
-    expect(answer).toMatch(/pending +partition +at 0\.900000s, between \{n1\} and \{n3\} until 1\.100000s/);
+    expect(answer).toMatch(/pending +partition +at 0\.899950s, between \{n1\} and \{n3\} until 1\.099950s/);
     expect(await answerTo(target, 'next heal', 'faults')).toMatch(/over +crash/);
   });
 
@@ -136,7 +136,7 @@ describe('the other commands', () => {
   });
 
   it('show client operations', async () => {
-    expect(await answerTo(target, 'goto 12', 'history 1')).toBe(
+    expect(await answerTo(target, 'goto 13', 'history 1')).toBe(
       ['3 operations so far, 0 open', "  3  n1  { f: 'tell', text: 'n1-0' }  ok  1  0.100000s .. 0.100000s"].join('\n'),
     );
   });
@@ -160,7 +160,7 @@ describe('the other commands', () => {
   });
 
   it('show messages that were dropped by a partition or a crash', async () => {
-    expect(await answerTo(target, 'goto 87', 'list 0')).toContain('n1 -> n2  rumor  lost (down)');
+    expect(await answerTo(target, 'goto 87', 'list 0')).toContain('n3 -> n2  rumor  lost (down)');
     expect(await answerTo(target, 'goto 162', 'list 0')).toContain('n1 -> n3  rumor  lost (cut)');
   });
 });

@@ -42,9 +42,9 @@ describe('replayWithBreak', () => {
   }
 
   it("waits for a debugger and stops in the handler's TypeScript source", SLOW, async () => {
-    const { stopped, status, output } = await breakAt(12);
+    const { stopped, status, output } = await breakAt(13);
     expect(stopped).toMatchObject({ name: 'onMessage', source: expect.stringMatching(/support\/relay-scenario\.ts$/) });
-    expect(output).toMatch(/^Stopping in event 12, on n3, at [\d.]+s\.$/m);
+    expect(output).toMatch(/^Stopping in event 13, on n3, at [\d.]+s\.$/m);
     expect(output).toMatch(
       /^Waiting for a debugger at ws:\/\/127\.0\.0\.1:\d+\/\S+\. Open chrome:\/\/inspect, or attach from an editor\.$/m,
     );
@@ -52,13 +52,13 @@ describe('replayWithBreak', () => {
   });
 
   it('stops in the handler if there is no user code', SLOW, async () => {
-    expect((await breakAt(12, 'other.js')).stopped.name).toBe('onMessage');
+    expect((await breakAt(13, 'other.js')).stopped.name).toBe('onMessage');
   });
 
   it('skips to the next event that runs code, and says so', SLOW, async () => {
     const { stopped, output } = await breakAt(10);
     expect(stopped.source).toMatch(/relay-scenario\.ts$/);
-    expect(output).toMatch(/^Event 10 runs none of your code\.\nStopping in event 1[12], /m);
+    expect(output).toMatch(/^Event 10 runs none of your code\.\nStopping in event 13, /m);
   });
 
   it('produces the same result as an uninterrupted run', SLOW, async () => {

@@ -7,6 +7,11 @@ import { relayScenario } from './support/relay-scenario.ts';
 const model = new RunModel(new Timeline(relayScenario(19), '0'));
 const { events, phases } = buildOverview(model, () => undefined).run;
 
+it('the relay scenario has the same events for every seed, so tests can refer to them by number', () => {
+  const other = new RunModel(new Timeline(relayScenario(19), '1'));
+  expect(buildOverview(other, () => undefined).run.events).toEqual(events);
+});
+
 describe("a run's overview", () => {
   it('has the same sentences, causes and losses as the terminal and the exports', () => {
     expect(events).toHaveLength(model.timeline.totalEvents + 1);

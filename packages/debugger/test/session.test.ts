@@ -13,18 +13,18 @@ const passing: DebugTarget = { scenario: relayScenario(Infinity), seed: '7' };
 
 describe('a script', () => {
   it('prints a transcript of commands and their output', async () => {
-    const { transcript, status } = await runScript(passing, ['goto 12', 'state n3 asked', 'quit', 'never reached']);
+    const { transcript, status } = await runScript(passing, ['goto 13', 'state n3 asked', 'quit', 'never reached']);
     expect(transcript).toBe(
       [
-        'test/relay, seed 7: 365 events.',
+        'test/relay, seed 7: 366 events.',
         'No property was violated in this run.',
         '#0  start: the nodes boot',
-        '(0) goto 12',
-        '#12  0.101576s  n3 <- n2  thanks  { count: 1 }',
+        '(0) goto 13',
+        '#13  0.101636s  n3 <- n2  thanks  { count: 1 }',
         '       changed asked (type `changed`)',
-        '(12) state n3 asked',
+        '(13) state n3 asked',
         'n3 asked: Set(1) { 1 }',
-        '(12) quit',
+        '(13) quit',
         '',
       ].join('\n'),
     );
@@ -80,7 +80,7 @@ describe('a session on a terminal', () => {
 
   it('completes commands, nodes and paths', async () => {
     expect(await type('cl\t\nquit\n')).toContain('virtual time');
-    expect(await type('goto 12\nstate n3 ask\t\nquit\n')).toContain('n3 asked: Set(1) { 1 }');
+    expect(await type('goto 13\nstate n3 ask\t\nquit\n')).toContain('n3 asked: Set(1) { 1 }');
     expect(await type('next thanks\nnext hea\t\nquit\n')).toContain('end of crash');
   });
 

@@ -4,7 +4,7 @@ import { failureOf, runSeed, type AnyProgram, type Narrator, type Scenario, type
 import { PlainNarrator } from '../src/model/plain-narrator.ts';
 import { storyInLines } from '../src/report/story-text.ts';
 import { withStory } from '../src/story/build-story.ts';
-import { relayScenario } from './support/relay-scenario.ts';
+import { CONSTANT_NETWORK, relayScenario } from './support/relay-scenario.ts';
 
 /** Fails soon after a partition drops some rumors. */
 const relay = relayScenario(19);
@@ -65,6 +65,7 @@ const forgetful: Scenario = {
   draw: () => ({ settings: {}, faults: [{ kind: 'crash', nodes: [0], at: 150_000, until: 160_000 }] }),
   build: (plan) => ({
     ...relay.build(plan),
+    network: CONSTANT_NETWORK,
     nodes: [
       { name: 'server', program: server, options: {} },
       { name: 'client', program: client, options: {} },
@@ -116,6 +117,7 @@ describe("a failure's story", () => {
     };
     const build: Scenario['build'] = (plan) => ({
       ...relay.build(plan),
+      network: CONSTANT_NETWORK,
       nodes: [{ name: 'guard', program: blinker, options: {} }],
       observer: (view, report) => ({
         afterEvent() {
@@ -179,7 +181,7 @@ describe("a failure's story", () => {
       node: ({ rumors }) => `knows ${rumors.length} rumors`,
     };
     const story = storyOf(narratedBy(narrator));
-    expect(story).toContain('#198 n2 learns rumor 20');
+    expect(story).toContain('#200 n2 learns rumor 20');
     expect(story).toContain('n2: knows 20 rumors');
   });
 
@@ -211,7 +213,7 @@ describe("a failure's story", () => {
   ])('reports the error in narrator %o once, and falls back to generic lines', (narrator, problem) => {
     const story = storyOf(narratedBy(narrator));
     expect(story.filter((line) => line.includes('narrator'))).toEqual([expect.stringMatching(problem)]);
-    expect(story).toContainEqual(expect.stringContaining('#198 n2 handles rumor'));
+    expect(story).toContainEqual(expect.stringContaining('#200 n2 handles rumor'));
   });
 });
 

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { failureOf, runSeed, type AnyProgram, type Fault, type Scenario } from '@barksim/sim-core';
 import { withStory } from '../src/story/build-story.ts';
-import { relayScenario } from './support/relay-scenario.ts';
+import { CONSTANT_NETWORK, relayScenario } from './support/relay-scenario.ts';
 
 const relay = relayScenario(19);
 const messageTypes = ['write', 'read', 'answer', 'ping'];
@@ -52,6 +52,7 @@ function storyOf(program: AnyProgram, faults: Fault[]): string[] {
     draw: () => ({ settings: {}, faults }),
     build: (plan) => ({
       ...relay.build(plan),
+      network: CONSTANT_NETWORK,
       nodes: [
         { name: 'server', program, options: {} },
         { name: 'client', program: client, options: {} },

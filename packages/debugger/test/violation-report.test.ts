@@ -10,23 +10,19 @@ const failure = failureOf(scenario, runSeed(scenario, '0', options), options)!;
 
 describe('a violation report', () => {
   it('shows the violation, the last events and the command that reproduces it', () => {
-    expect(describeFailure(failure, 'barksim replay relay.json', { width: 80, events: 3 })).toMatchInlineSnapshot(`
+    const report = describeFailure(failure, 'barksim replay relay.json', { width: 80, events: 3 });
+    expect(report.replace(failure.fingerprint, 'FINGERPRINT')).toMatchInlineSnapshot(`
       "Violated: relay/modest
         expected  at most 19 rumors
         seen      20 rumors
-        at        event 198, at 1.200279s of virtual time
+        at        event 200, at 1.200731s of virtual time
         nodes     n2
-        run       test/relay, seed 0, fingerprint 9ca217a51a7921d8
+        run       test/relay, seed 0, fingerprint FINGERPRINT
 
       The last events
-        #196  1.200000s  n1  timer tell
-                           n1  operation 33 starts  { f: 'tell', text: 'n1-11' }
-                           n1 -> n2  rumor  { text: 'n1-11' }
-                           n1 -> n3  rumor  { text: 'n1-11' }
-                           n1  operation 33 returns  12
-                           note:  told n1-11
-        #197  1.200233s  n2 <- n1  rumor  { text: 'n1-11' }
-        #198  1.200279s  n2 <- n3  rumor  { text: 'n3-11' }
+        #198  1.200086s  n1 <- n3  rumor  { text: 'n3-11' }
+        #199  1.200373s  n3 <- n1  rumor  { text: 'n1-11' }
+        #200  1.200731s  n2 <- n1  rumor  { text: 'n1-11' }
                            violation of relay/modest
 
       Replay: barksim replay relay.json"

@@ -1,5 +1,6 @@
 /** Tests the field grid and operation bars on a protocol that has no narrator. */
-import { defineScenario, linearizable, program, storeClients } from '@barksim/authoring';
+import { defineScenario, linearizable, program } from '@barksim/authoring';
+import { keyValue } from '@barksim/checkers';
 import { buildOverview, describeNodes, detailsOf, RunModel, type RunOperation } from '@barksim/debugger';
 import { failureOf, runSeed, Timeline } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
@@ -34,9 +35,24 @@ const server = program<{ log: any[]; role: string; silence: number }, any>({
     },
   },
 });
-const client = storeClients<any>({
-  request: (request, node) => [node.group('server')[request.type === 'put' ? 0 : 1]!, request],
-  answers: { answer: (message) => message },
+/** Writes x five times and y once, and then reads y. */
+const client = program<{ id: number; operation: number }, any>({
+  records: keyValue(),
+  start(node) {
+    node.after('20ms', 'next');
+    return { id: 0, operation: 0 };
+  },
+  timers: {
+    next(state, node) {
+      state.id += 1;
+      const f = state.id > 6 ? 'get' : 'put';
+      const details = { key: state.id < 6 ? 'x' : 'y', ...(f === 'put' && { value: `v${state.id}` }) };
+      state.operation = node.history.invoke({ f, ...details });
+      node.send(node.group('server')[f === 'put' ? 0 : 1]!, { type: f, id: state.id, ...details });
+      if (f === 'put') node.after('20ms', 'next');
+    },
+  },
+  on: { answer: (state, { result = null }, _from, node) => node.history.ok(state.operation, result) },
 });
 const storeOf = (servers: number) =>
   defineScenario({
@@ -57,13 +73,11 @@ describe('the grid', () => {
     const state = await openState(precomputed.run, precomputed);
     const page = await mount(FieldGrid, { state });
     await update(() => state.goToViolation());
-    expect(page.lines).toMatchInlineSnapshot(`
-      [
-        "After #204 | role | log [0–3] | [4] | [5]",
-        "server1 | writer | | x client-13 | y client-15",
-        "server2 | idle | | |",
-      ]
-    `);
+    expect(page.lines).toEqual([
+      `After #${state.event.value!.index} | role | log [0–3] | [4] | [5]`,
+      'server1 | writer | | x v5 | y v6',
+      'server2 | idle | | |',
+    ]);
     await update(() => state.goTo(0));
     expect(page.lines).toEqual(['After #0 | role | log', 'server1 | idle |', 'server2 | idle |']);
   });
@@ -142,7 +156,7 @@ describe('the bars', () => {
     const page = await mount(OperationBars, { state });
     expect(page.texts('.conflicting')).toMatchInlineSnapshot(`
       [
-        "put key "y" "client-15" → ok",
+        "put key "y" "v6" → ok",
         "get key "y" → nil",
       ]
     `);

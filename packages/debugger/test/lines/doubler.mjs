@@ -36,7 +36,7 @@ export const doubler = (link, name = 'doubler') => ({
   draw: () => ({ settings: {}, faults: [] }),
   build: () => ({
     nodes: ['client', 'server'].map((node) => ({ name: node, program, options: {} })),
-    network: { defaults: link },
+    network: { defaults: { ...link, delay: { kind: 'constant', micros: 500 } } },
     disk: { syncMinMicros: 500, syncMaxMicros: 500 },
     observer: (_view, report) => ({
       afterEvent() {},

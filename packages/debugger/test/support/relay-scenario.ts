@@ -1,6 +1,8 @@
 /**
  * A small scenario with everything that the debugger shows, and a property that is violated on purpose. Every node
  * regularly sends a rumor to the other nodes. They write it to disk and reply.
+ *
+ * Every seed gives the same run, because all delays are constant and no two events happen at the same time.
  */
 import type { NodeProgram, Scenario, WorldSpec } from '@barksim/sim-core';
 import { QUIET_LINK, SECOND } from '@barksim/sim-core';
@@ -23,6 +25,20 @@ interface RelayOptions {
 }
 
 const TELL_EVERY = SECOND / 10;
+
+/** For tests that replace the relays with other nodes. */
+export const CONSTANT_NETWORK: WorldSpec['network'] = {
+  defaults: { ...QUIET_LINK, delay: { kind: 'constant', micros: 500 } },
+};
+
+const LINKS = [
+  { from: 0, to: 1, micros: 731 },
+  { from: 0, to: 2, micros: 373 },
+  { from: 1, to: 0, micros: 537 },
+  { from: 1, to: 2, micros: 439 },
+  { from: 2, to: 0, micros: 314 },
+  { from: 2, to: 1, micros: 216 },
+].map(({ from, to, micros }) => ({ from, to, options: { delay: { kind: 'constant', micros } as const } }));
 
 export const relayProgram: NodeProgram<RelayState, RelayMessage, RelayTimer, RelayOptions & { readonly id: number }> = {
   kind: 'relay',
@@ -70,7 +86,7 @@ export function relayScenario(maxRumors: number): Scenario {
       settings: {},
       faults: [
         { kind: 'crash', at: 450_000, until: 650_000, nodes: [1] },
-        { kind: 'partition', at: 900_000, until: 1_100_000, groups: [[0], [2]] },
+        { kind: 'partition', at: 899_950, until: 1_099_950, groups: [[0], [2]] },
       ],
     }),
     build: (): WorldSpec => ({
@@ -80,8 +96,8 @@ export function relayScenario(maxRumors: number): Scenario {
         options: { id },
         clock: { driftPpm: id * 100, wallOffsetMicros: id * 5000 },
       })),
-      network: { defaults: QUIET_LINK },
-      disk: { syncMinMicros: 500, syncMaxMicros: 1500 },
+      network: { defaults: QUIET_LINK, links: LINKS },
+      disk: { syncMinMicros: 1000, syncMaxMicros: 1000 },
       observer: (view, report) => ({
         afterEvent(node) {
           if (node < 0) return;
