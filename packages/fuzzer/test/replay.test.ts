@@ -1,5 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { failureOf, recordTrail, runSeed, type Failure, type Scenario } from '@barksim/sim-core';
+import { searchSeeds } from '../../../testing/test-kit.ts';
 import { findDivergence } from '../src/divergence/find-divergence.ts';
 import { OTHER_SEEDS, replayFailure, runsAfterChange } from '../src/failure/replay-failure.ts';
 import { tokenRing } from './support/token-ring.mjs';
@@ -104,10 +105,12 @@ describe('the runs after a change', () => {
       ({ seed, options }) => runSeed(scenario, seed, options).violations[0]?.property,
     );
 
-  it('reproduce a bug that the saved seed no longer hits', () => {
-    let hidden = failure;
-    for (let seed = 1; replayFailure(tokenRing, hidden).outcome !== 'gone'; seed += 1)
-      hidden = { ...failure, seed: String(seed) };
+  it('reproduce a bug that the saved seed no longer hits', async () => {
+    const plan = { ...failure.plan, faults: [{ kind: 'loss', at: 0, until: 40_000, ppm: 200_000 } as const] };
+    const hidden = await searchSeeds(
+      (seed) => ({ ...failure, plan, seed }),
+      (each) => replayFailure(tokenRing, each).outcome === 'gone',
+    );
     expect(violatedBy(tokenRing, hidden)).toContain('ring/one-holder');
   });
 

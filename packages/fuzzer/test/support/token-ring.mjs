@@ -4,6 +4,8 @@
  *
  * The token carries a turn number that increases with every hop. The sender retransmits until the token is
  * acknowledged, and the receiver accepts each turn only once. With the known bug, it accepts every copy.
+ *
+ * Even seeds lose so many messages that the bug always shows. The other seeds have no faults, so they pass.
  */
 
 const HOLD_MICROS = 1_000;
@@ -77,10 +79,9 @@ export const tokenRing = {
   expectedCoverage: ['fault/loss', 'ring/resent'],
   draw(streams) {
     const settings = { size: streams.stream('topology').int(3, 5) };
-    const faults = streams.stream('faults');
-    const at = faults.int(0, 300_000);
-    if (!faults.chance(500_000)) return { settings, faults: [] };
-    return { settings, faults: [{ kind: 'loss', at, until: at + faults.int(1_000, 50_000), ppm: 200_000 }] };
+    if (!/[02468]$/.test(streams.seed)) return { settings, faults: [] };
+    const at = streams.stream('faults').int(10_000, 200_000);
+    return { settings, faults: [{ kind: 'loss', at, until: at + 250_000, ppm: 200_000 }] };
   },
   build(plan, bugId) {
     if (bugId !== undefined && bugId !== 'D1') throw new Error(`no bug ${bugId}`);
@@ -117,12 +118,12 @@ export const endless = {
   },
 };
 
-/** A scenario in which about one run in ten hangs, starting with seed 4. */
+/** A scenario in which seed 4 hangs. */
 export const sometimesEndless = {
   ...tokenRing,
   name: 'test/sometimes-endless',
   draw(streams) {
-    if (streams.stream('end').int(1, 10) === 1) spin();
+    if (streams.seed === '4') spin();
     return tokenRing.draw(streams);
   },
 };
