@@ -2,7 +2,7 @@
 import { runSeed, SeededStreams, targetsOf, type Plan, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { sized, SLOW } from '../../../testing/test-kit.ts';
-import { scenarios } from '../src/catalog.ts';
+import { findScenario, scenarios } from '../src/catalog.ts';
 
 const SEED = '1';
 
@@ -48,3 +48,17 @@ describe.each(scenarios.filter(({ name }) => name.endsWith('/swarm')).map((swarm
     });
   },
 );
+
+it("no simplification takes away a Raft client's only writes, which a liveness phase waits for", () => {
+  const swarm = findScenario('raft/swarm')!;
+  const { settings } = swarm.draw(new SeededStreams(SEED));
+  const plan: Plan = {
+    settings: { ...settings, client: { ...settings.client, putPpm: 0, casPpm: 500_000 } },
+    faults: [],
+    liveness: { atMicros: 1_000_000, boundMicros: 8_000_000, core: null },
+  };
+  for (const simplify of swarm.simplifications!) {
+    const { client } = (simplify(plan, swarm.durationMicros) ?? plan).settings;
+    expect(client.putPpm + client.casPpm).toBeGreaterThan(0);
+  }
+});

@@ -64,7 +64,9 @@ export const raftSimplifications: readonly Simplification<RaftSettings>[] = simp
   client({ transferPpm: 0 }),
   client({ keyCount: 1 }),
   client({ putPpm: 1_000_000, casPpm: 0 }),
-  client({ casPpm: 0 }),
+  // A liveness phase also needs the clients to write.
+  (settings, { liveness }) =>
+    liveness !== undefined && settings.client.putPpm === 0 ? undefined : client({ casPpm: 0 })(settings),
   client({ directReadPpm: 0, anyServerPpm: 0 }),
   client({ anyServerPpm: 0 }),
   client({ thinkMinMicros: SECOND, thinkMaxMicros: SECOND }),
