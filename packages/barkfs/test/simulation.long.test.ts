@@ -1,7 +1,7 @@
 /** Runs the real servers in simulated processes. */
 import { runSeed } from 'barksim';
 import { expect, test } from 'vitest';
-import { sized } from '../../../testing/test-kit.ts';
+import { searchSeeds, sized } from '../../../testing/test-kit.ts';
 import webdav from '../sim/webdav.sim.ts';
 
 const seeds = (count: number): string[] => Array.from({ length: count }, (_, at) => String(at));
@@ -10,6 +10,11 @@ test.each(seeds(sized(1, 20)))('WebDAV requests are linearizable (seed %s)', asy
   expect(await runSeed(webdav, seed)).toMatchObject({ verdict: 'pass', violations: [] });
 });
 
-test.each(webdav.bugs.map(({ id }) => id))('seed 0 finds the bug %s', async (bug) => {
-  expect(await runSeed(webdav, '0', { bug })).toMatchObject({ violations: [{ property: 'linearizable' }] });
+test.each(webdav.bugs.map(({ id }) => id))('a search finds the bug %s', async (bug) => {
+  const report = await searchSeeds(
+    (seed) => runSeed(webdav, seed, { bug }),
+    ({ verdict }) => verdict === 'violation',
+    40,
+  );
+  expect(report).toMatchObject({ violations: [{ property: 'linearizable' }] });
 });

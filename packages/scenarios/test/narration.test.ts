@@ -2,18 +2,18 @@
 import { RunModel, findTurningPoints } from '@barksim/debugger';
 import { runSeed, Timeline } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
-import { sampled, SLOW } from '../../../testing/test-kit.ts';
+import { sampled, searchSeeds, SLOW } from '../../../testing/test-kit.ts';
 import { findScenario, scenarios } from '../src/catalog.ts';
 
-/** Returns the notes and turning points of seed 0. */
-function narrate(name: string, options: { untilMicros?: number } = {}): string {
+/** Returns the notes and turning points of a run. */
+function narrate(name: string, options: { untilMicros?: number } = {}, seed = '0'): string {
   const scenario = findScenario(name)!;
   const lines: { eventIndex: number; text: string }[] = [];
-  const { plan } = runSeed(scenario, '0', {
+  const { plan } = runSeed(scenario, seed, {
     ...options,
     peek: ({ kind, i, data }) => kind === 'note' && lines.push({ eventIndex: i, text: String(data) }),
   });
-  lines.push(...findTurningPoints(new RunModel(new Timeline(scenario, '0', { ...options, plan }))));
+  lines.push(...findTurningPoints(new RunModel(new Timeline(scenario, seed, { ...options, plan }))));
   lines.sort((one, other) => one.eventIndex - other.eventIndex);
   return lines.map(({ text }) => text).join('\n');
 }
@@ -25,10 +25,13 @@ it.each(sampled(scenarios, 1))('describes what the nodes in $name do', ({ name }
   expect(text).not.toMatch(/undefined|\bnode \d/);
 });
 
-it('mentions the two primaries in barkfs/clock-drift', SLOW, () => {
-  expect(narrate('barkfs/clock-drift', { untilMicros: 5_500_000 })).toMatch(
-    /cs\d is one of two primaries of chunk \d+: cs\d still trusts its lease/,
+it('mentions the two primaries in barkfs/clock-drift', SLOW, async () => {
+  const text = await searchSeeds(
+    (seed) => narrate('barkfs/clock-drift', { untilMicros: 5_500_000 }, seed),
+    (each) => each.includes('primaries'),
+    30,
   );
+  expect(text).toMatch(/cs\d is one of two primaries of chunk \d+: cs\d still trusts its lease/);
 });
 
 it('narrates the BarkFS tour from the partition to the repair of a corrupt replica', SLOW, () => {

@@ -1,6 +1,8 @@
 import { beforeEach, describe, expect, it } from 'vitest';
+import { findLostBlocks } from '../../src/barkfs/master/damaged-chunks.ts';
+import { coordinationOf } from '../../src/barkfs/master/master-context.ts';
 import { makeMasterProgram } from '../../src/barkfs/master/master-program.ts';
-import type { LeadingState, MasterOptions, MasterState } from '../../src/barkfs/master/master-state.ts';
+import type { LeadingState, MasterNode, MasterOptions, MasterState } from '../../src/barkfs/master/master-state.ts';
 import type { BarkfsMessage } from '../../src/barkfs/messages.ts';
 import { LAST_CHUNK } from '../../src/barkfs/messages.ts';
 import { makeBarkfsOptions } from '../../src/barkfs/options.ts';
@@ -114,6 +116,21 @@ describe('a master', () => {
     const stat: BarkfsMessage = { type: 'query-namespace', request: 2, query: 'stat', path: '/a' };
     expect(deliver(stat, 8)).toMatchObject([{ message: { result: { errno: 'ENOENT' } } }]);
     expect(settle()).toMatchObject([{ to: CLIENT, message: { request: 2, result: { done: true } } }]);
+  });
+
+  it.each([
+    ['is lost if the chunk has no reserves', 2, [0]],
+    ['is not lost while a server that the leader has never seen may hold a reserve', 1, []],
+  ])('decides that a block that is corrupt on every known replica %s', (_claim, settledVersion, lost) => {
+    createChunk();
+    for (const server of SERVERS) adopted(server, 1);
+    settle();
+    const barkfs = { ...OPTIONS, chunkServers: [...SERVERS, 4] };
+    const master = { ...state, options: { ...state.options, barkfs } } as MasterNode;
+    const chunk = { ...master.machine.chunks.get(1)!, version: 2, settledVersion };
+    for (const replica of coordinationOf(master, 1).replicas)
+      Object.assign(replica, { version: 2, corruptBlocks: [0] });
+    expect(findLostBlocks(master, chunk, master.leading.settledAt)).toEqual(lost);
   });
 
   it('redirects clients and chunk servers if it is not the leader', () => {

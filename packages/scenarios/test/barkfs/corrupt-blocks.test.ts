@@ -1,12 +1,10 @@
 /** Stores a four-block chunk on three chunk servers, then corrupts selected blocks. */
 import type { BarkfsOptions, ClientOperation } from '@barksim/barkfs-nodes/barkfs';
-import { MILLISECOND, runSeed, SECOND, type Fault, type OperationRecord } from '@barksim/sim-core';
+import { MILLISECOND, SECOND, type Fault, type OperationRecord } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { SLOW } from '../../../../testing/test-kit.ts';
 import { makeBarkfsPrograms } from '../../src/barkfs/programs.ts';
 import type { ScriptStep } from '../../src/barkfs/workload/workload.ts';
 import { barkfsZoo } from '../../src/barkfs/zoo/index.ts';
-import { findScenario } from '../../src/catalog.ts';
 import { perform, results, runScripts, wait } from './script-runs.ts';
 
 const BLOCK_BYTES = 64;
@@ -120,8 +118,4 @@ describe.each<BarkfsOptions['consistency']>(['paper', 'strict'])('with %s reads'
     expect(operation!.result).toBe('EIO');
     expect(durationOf(operation!)).toBeLessThan(SECOND);
   });
-});
-
-it('a block is not lost while a server that the leader has never seen may hold a reserve', SLOW, () => {
-  expect(runSeed(findScenario('barkfs/swarm')!, '8100154').violations).toEqual([]);
 });

@@ -6,7 +6,8 @@ import { wrapHost } from '@barksim/authoring/protocols';
 import type { BarkfsOptions, Errno } from '@barksim/barkfs-nodes/barkfs';
 import { MILLISECOND, MINUTE, runSeed, SECOND } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { sampled } from '../../../../testing/test-kit.ts';
+import { seedsBelow, StoredRuns } from '../../../../testing/stored-runs.ts';
+import { sampled, SLOW } from '../../../../testing/test-kit.ts';
 import type { ProgramChanges } from '../../src/barkfs/programs.ts';
 import { makeBarkfsPrograms } from '../../src/barkfs/programs.ts';
 import { findLostMutation } from '../../src/barkfs/properties/models/chunk-ledger.ts';
@@ -21,6 +22,7 @@ import {
   INTEGRITY,
   LEASES_EXTENDED,
   MASTERS_AGREE,
+  METADATA_FOLLOWS_LOG,
   NAMESPACE_LINEARIZABLE,
   NO_STALE_PARTICIPATION,
   OLD_MESSAGES_IGNORED,
@@ -35,11 +37,12 @@ import {
   VERSION_MONOTONIC,
   WRITE_WHOLE,
 } from '../../src/barkfs/properties/property-names.ts';
+import { barkfsSwarm } from '../../src/barkfs/swarm.ts';
 import { barkfsZoo } from '../../src/barkfs/zoo/index.ts';
-import { findScenario } from '../../src/catalog.ts';
-import { CHUNK_BYTES, perform, runScripts, swarmWith, wait } from './script-runs.ts';
+import { CHUNK_BYTES, perform, runScripts, swarmWith, wait, type ScriptRun } from './script-runs.ts';
 
-const MAX_SEEDS = 300;
+const seeds = new StoredRuns<string>(new URL('../golden/barkfs-properties.json', import.meta.url));
+const candidates = (): string[] => seedsBelow(3_000);
 
 function withServerOptions(changed: Partial<BarkfsOptions>): ProgramChanges {
   return {
@@ -78,9 +81,9 @@ function failingWrites(errno: Errno): ProgramChanges {
   };
 }
 
-/** The faulty programs. Each search starts at a known failing seed, and prints a new one if that seed now passes. */
-const MUTATIONS: readonly (readonly [what: string, ProgramChanges, property: string, firstSeed?: number])[] = [
-  ['a primary that does not wait for its secondaries', { chunkServerRules: { isComplete: () => true } }, REDUNDANCY, 2],
+/** The faulty programs, and the property that each one violates. */
+const MUTATIONS: readonly (readonly [what: string, ProgramChanges, property: string])[] = [
+  ['a primary that does not wait for its secondaries', { chunkServerRules: { isComplete: () => true } }, REDUNDANCY],
   [
     'a primary that does not wait for its last secondary',
     { chunkServerRules: { isComplete: (mutation) => mutation.waitingFor.length <= 1 } },
@@ -91,14 +94,13 @@ const MUTATIONS: readonly (readonly [what: string, ProgramChanges, property: str
     { masterRules: { roundIsComplete: (round) => round.adopted.length > 0 } },
     REDUNDANCY,
   ],
-  ['a lease with one replica', { masterRules: { hasEnoughReplicas: (count) => count > 0 } }, REDUNDANCY, 24],
-  ['clones without a fence', { masterRules: { mustFenceBeforeClone: () => false } }, REDUNDANCY, 6],
-  ['a new lease before the old one has expired', { masterRules: { leaseIsOver: () => true } }, UNIQUE_PRIMARY, 19],
+  ['a lease with one replica', { masterRules: { hasEnoughReplicas: (count) => count > 0 } }, REDUNDANCY],
+  ['clones without a fence', { masterRules: { mustFenceBeforeClone: () => false } }, REDUNDANCY],
+  ['a new lease before the old one has expired', { masterRules: { leaseIsOver: () => true } }, UNIQUE_PRIMARY],
   [
     'a master whose leases expire too early',
     { masterRules: { leaseExpiry: (now, options) => now + options.leaseMicros / 2 } },
     UNIQUE_PRIMARY,
-    112,
   ],
   [
     'a secondary that ignores serial numbers',
@@ -109,7 +111,6 @@ const MUTATIONS: readonly (readonly [what: string, ProgramChanges, property: str
       },
     },
     REPLICA_ORDER,
-    3,
   ],
   [
     'a secondary that ignores versions',
@@ -119,20 +120,18 @@ const MUTATIONS: readonly (readonly [what: string, ProgramChanges, property: str
       },
     },
     REPLICA_ORDER,
-    3,
   ],
   [
     'a master that uses stale replicas',
     { masterRules: { replicaIsCurrent: (replica) => replica.corruptBlocks.length === 0 } },
     NO_STALE_PARTICIPATION,
-    4,
   ],
   [
     'a chunk server that adopts lower versions (HDFS-7065)',
     { chunkServerRules: { mayAdopt: () => true } },
     VERSION_MONOTONIC,
   ],
-  ['cached locations that never expire', { fileClientRules: { cacheIsFresh: () => true } }, READ_FRESHNESS, 3],
+  ['cached locations that never expire', { fileClientRules: { cacheIsFresh: () => true } }, READ_FRESHNESS],
   [
     'a replica that reports too few bytes',
     {
@@ -146,19 +145,12 @@ const MUTATIONS: readonly (readonly [what: string, ProgramChanges, property: str
       }),
     },
     READ_CONTENTS,
-    1,
   ],
-  ['checksums that are not verified', { chunkServerRules: { blocksAreIntact: () => true } }, INTEGRITY, 3],
-  ['records that exceed their chunk', { chunkServerRules: { recordFits: () => true } }, SIZE_LIMITS, 1],
-  ['a primary that accepts too many mutations', withServerOptions({ maxMutationsInProgress: 1_000 }), SIZE_LIMITS, 9],
-  [
-    'a chunk server that does not verify idle replicas',
-    withServerOptions({ scrubMicros: MINUTE }),
-    CORRUPTION_FOUND,
-    2,
-  ],
-  ['a master that does not re-replicate', { masterRules: { missingReplicas: () => 0 } }, REPLICATION_RESTORED, 3],
-  ['a master that keeps dead servers', { masterRules: { serverIsSilent: () => false } }, REPLICATION_RESTORED, 85],
+  ['checksums that are not verified', { chunkServerRules: { blocksAreIntact: () => true } }, INTEGRITY],
+  ['records that exceed their chunk', { chunkServerRules: { recordFits: () => true } }, SIZE_LIMITS],
+  ['a primary that accepts too many mutations', withServerOptions({ maxMutationsInProgress: 1_000 }), SIZE_LIMITS],
+  ['a chunk server that does not verify idle replicas', withServerOptions({ scrubMicros: MINUTE }), CORRUPTION_FOUND],
+  ['a master that does not re-replicate', { masterRules: { missingReplicas: () => 0 } }, REPLICATION_RESTORED],
   [
     'a primary that writes the wrong bytes',
     changingRequests((write) => ({ ...write, data: write.data.toUpperCase() })),
@@ -210,7 +202,6 @@ const MUTATIONS: readonly (readonly [what: string, ProgramChanges, property: str
       }),
     },
     REQUESTS_ANSWERED,
-    8,
   ],
   [
     'a chunk server that counts a good replica as corrupt',
@@ -224,7 +215,6 @@ const MUTATIONS: readonly (readonly [what: string, ProgramChanges, property: str
       }),
     },
     CORRUPTION_FOUND,
-    8,
   ],
   [
     'a master that lists a good file as damaged',
@@ -239,21 +229,35 @@ const MUTATIONS: readonly (readonly [what: string, ProgramChanges, property: str
       }),
     },
     REPORTS_TRUE,
-    8,
   ],
 ];
 
 describe('the BarkFS properties catch', () => {
-  it.for(sampled(MUTATIONS, 1))('%s', ([, changes, property, firstSeed = 0]) => {
-    const programs = makeBarkfsPrograms(changes);
-    const scenario = swarmWith(programs);
-    const seen: string[] = [];
-    for (let seed = firstSeed; seed < firstSeed + MAX_SEEDS && !seen.includes(property); seed += 1) {
-      const violation = runSeed(scenario, String(seed)).violations[0];
-      if (violation !== undefined) seen.push(violation.property);
-      if (seed > firstSeed && seen.includes(property)) console.info(`Set firstSeed to ${seed} to skip this search.`);
-    }
-    expect(seen).toContain(property);
+  it.for(sampled(MUTATIONS, 1))('%s', async ([what, changes, property], context) => {
+    const scenario = swarmWith(makeBarkfsPrograms(changes));
+    await seeds.replay(context, what, {
+      isShownBy: (seed) => runSeed(scenario, seed).violations[0]?.property === property,
+      candidates,
+      controlOf: (seed) => runSeed(barkfsSwarm, seed),
+    });
+  });
+
+  it('a master that keeps dead servers', SLOW, () => {
+    // With eight chunks, the server that crashes is sure to have a replica.
+    const data = 'x'.repeat(8 * CHUNK_BYTES);
+    const run: ScriptRun = {
+      scripts: [[perform({ f: 'create', path: '/a' }), perform({ f: 'write', path: '/a', offset: 0, data })]],
+      faults: [{ kind: 'crash', nodes: [1], at: 3 * SECOND }],
+      settings: {
+        chunkServerCount: 4,
+        quietFromMicros: 3 * SECOND,
+        registrationBoundMicros: 3 * SECOND,
+        replicationBoundMicros: 6 * SECOND,
+      },
+    };
+    const programs = makeBarkfsPrograms({ masterRules: { serverIsSilent: () => false } });
+    expect(runScripts({ ...run, programs }).report.violations).toMatchObject([{ property: REPLICATION_RESTORED }]);
+    expect(runScripts(run).report.violations).toEqual([]);
   });
 
   // In the swarm, a read almost always exposes this bug first and ends the run, so these scripts never read.
@@ -275,19 +279,72 @@ describe('the BarkFS properties catch', () => {
 });
 
 describe('harm in BarkFS', () => {
-  const runs: readonly (readonly [claim: string, bug: string, seed: string, harm?: string])[] = [
-    ['data missing from one replica is not lost', 'V2', '0'],
-    ['data missing from every usable replica may still have a copy', 'V7', '202'],
-    ['data is lost when its last replica is deleted', 'B25', '98', DURABILITY],
-    ['data is lost when its last copy is corrupt without a disk fault', 'S3', '194', DURABILITY],
-    ['leases for different versions may overlap', 'P2', '112'],
-    ['masters that all make the same mistake agree', 'G4', '8'],
-    ['masters with different metadata disagree', 'K3', '1', MASTERS_AGREE],
-    ['a client sees a mistake that all masters make', 'K4', '1', NAMESPACE_LINEARIZABLE],
+  type Case = readonly [claim: string, bug: string, property: string];
+
+  const harmless: readonly Case[] = [
+    ['data missing from one replica is not lost', 'V2', REDUNDANCY],
+    ['data missing from every usable replica may still have a copy', 'V7', REDUNDANCY],
+    ['leases for different versions may overlap', 'P2', UNIQUE_PRIMARY],
+    ['masters that all make the same mistake agree', 'G4', METADATA_FOLLOWS_LOG],
   ];
-  it.for(sampled(runs, 1))('%s', ([, bug, seed, harm]) => {
-    const { verdict, violations } = runSeed(findScenario('barkfs/swarm')!, seed, { bug, onlyHarm: true });
-    expect(violations[0]?.property ?? verdict).toBe(harm ?? 'pass');
+  it.for(sampled(harmless, 1))('%s', async ([claim, bug, rule], context) => {
+    function isShownBy(seed: string): boolean {
+      const { verdict, brokenRules } = runSeed(barkfsSwarm, seed, { bug, onlyHarm: true });
+      return verdict === 'pass' && brokenRules.some((broken) => broken.rule === rule);
+    }
+    await seeds.replay(context, claim, { isShownBy, candidates });
+  });
+
+  const deletingAll: ProgramChanges = {
+    wrapMaster: (master) => ({
+      ...master,
+      onTimer(state, timer, host) {
+        master.onTimer(state, timer, host);
+        if (timer.type !== 'tick' || host.clock.monotonic() < 2 * SECOND) return;
+        for (const { server, version } of state.leading!.coordination.get(1)!.replicas) {
+          const { session } = state.leading!.servers.get(server)!;
+          host.send(server, { type: 'delete-replica', session, term: state.currentTerm, handle: 1, version });
+        }
+      },
+    }),
+  };
+  const corruptingAll: ProgramChanges = {
+    wrapChunkServer: (server) => ({
+      ...server,
+      onTimer(state, timer, host) {
+        if (timer.type === 'tick' && host.clock.monotonic() > 2 * SECOND) {
+          for (const { file } of state.replicas.values()) host.disk.file(file).write(0, new Uint8Array(1));
+          host.disk.sync();
+        }
+        server.onTimer(state, timer, host);
+      },
+    }),
+  };
+  it.each([
+    ['replica is deleted', deletingAll],
+    ['copy is corrupt without a disk fault', corruptingAll],
+  ])('data is lost when its last %s', SLOW, (_what, changes) => {
+    // The later writes push the first one out of the chunk servers' logs, which would count as a copy.
+    const writes = Array.from({ length: 30 }, (_, offset) => perform({ f: 'write', path: '/a', offset, data: 'x' }));
+    const { report } = runScripts({
+      scripts: [[perform({ f: 'create', path: '/a' }), ...writes]],
+      settings: { options: { checkpointRecords: 8 } },
+      programs: makeBarkfsPrograms(changes),
+      onlyHarm: true,
+    });
+    expect(report.violations).toMatchObject([{ property: DURABILITY }]);
+  });
+
+  const harmful: readonly Case[] = [
+    ['masters with different metadata disagree', 'K3', MASTERS_AGREE],
+    ['a client sees a mistake that all masters make', 'K4', NAMESPACE_LINEARIZABLE],
+  ];
+  it.for(harmful)('%s', SLOW, async ([claim, bug, harm], context) => {
+    await seeds.replay(context, claim, {
+      isShownBy: (seed) => runSeed(barkfsSwarm, seed, { bug, onlyHarm: true }).violations[0]?.property === harm,
+      candidates,
+      controlOf: (seed) => runSeed(barkfsSwarm, seed, { onlyHarm: true }),
+    });
   });
 
   it.each([

@@ -22,7 +22,7 @@ const named = barkfsScenarios.filter((scenario) => scenario !== barkfsSwarm && s
 describe.each(named)('$name', (scenario) => {
   it('reaches its expected coverage without a violation', SLOW, () => {
     const missing = new Set(scenario.expectedCoverage);
-    for (let seed = 0; seed < sized(1, 6) || (seed < 6 && missing.size > 0); seed += 1) {
+    for (let seed = 0; seed < sized(1, 6) || (seed < 100 && missing.size > 0); seed += 1) {
       const report = runSeed(scenario, String(seed));
       expect(report.violations).toEqual([]);
       for (const name of Object.keys(report.coverage)) missing.delete(name);

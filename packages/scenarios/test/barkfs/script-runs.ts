@@ -20,6 +20,7 @@ export interface ScriptRun {
   readonly faults?: readonly Fault[];
   readonly settings?: Partial<BarkfsSettings>;
   readonly durationMicros?: Micros;
+  readonly onlyHarm?: boolean;
   /** Called with the final state. */
   readonly atTheEnd?: (view: WorldView) => void;
 }
@@ -68,7 +69,7 @@ export function runScripts(run: ScriptRun, seed = '1'): ScriptOutcome {
     checks: [...barkfsChecks(settings), at(durationMicros, 'script/end', (_nodes, { view }) => look(view) ?? true)],
   });
   // A strict run takes several times as long.
-  const report = runSeed(scenario, seed, { strict: IS_LONG_RUN });
+  const report = runSeed(scenario, seed, { strict: IS_LONG_RUN, onlyHarm: run.onlyHarm ?? false });
   return { report, operations };
 }
 

@@ -1,6 +1,6 @@
 /** Checks that the swarm requires progress, since a system that never replies would pass every safety check. */
 import type { BarkfsMessage } from '@barksim/barkfs-nodes/barkfs';
-import { runSeed } from '@barksim/sim-core';
+import { runSeed, SeededStreams } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { sized } from '../../../../testing/test-kit.ts';
 import { makeBarkfsPrograms } from '../../src/barkfs/programs.ts';
@@ -26,7 +26,9 @@ describe('barkfs/swarm', () => {
     });
     const scenario = swarmWith(programs);
     for (let seed = 0; seed < sized(1, 5); seed += 1) {
-      const { violations } = runSeed(scenario, String(seed));
+      // A liveness phase would replace these deadlines, and lost data would excuse the failures.
+      const { settings } = scenario.draw(new SeededStreams(String(seed)));
+      const { violations } = runSeed(scenario, String(seed), { plan: { settings, faults: [] } });
       expect([SUCCESS_AFTER_FAULTS, USABLE_AGAIN]).toContain(violations[0]?.property);
     }
   });
