@@ -38,6 +38,11 @@ export const STEPS = [
     after: ['known-bugs'],
   },
   {
+    name: 'barkfs-properties',
+    updates: 'the seeds that test the BarkFS properties',
+    line: tests('scenarios/test/barkfs/properties.test.ts'),
+  },
+  {
     name: 'course',
     updates: "a failing seed for each wrong solution, and the course's output",
     line: tests(
@@ -81,7 +86,13 @@ export const STEPS = [
   {
     name: 'tests',
     updates: 'the stored runs and transcripts of other tests',
-    line: tests('gallery/test/durability.long.test.ts', 'servers/test/sessions/serial-runs.long.test.ts'),
+    line: tests(
+      'gallery/test/durability.long.test.ts',
+      'servers/test/sessions/serial-runs.long.test.ts',
+      'servers/test/failovers/failovers.long.test.ts',
+      'services/test/workload/verdict.long.test.ts',
+      'barksim/test/examples/examples.test.ts',
+    ),
   },
   {
     name: 'reference',

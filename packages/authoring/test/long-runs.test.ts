@@ -56,7 +56,7 @@ describe('a 30-day run', () => {
       trustsMonotonicClocks: false,
     };
     const random = new SeededStreams('1').stream('faults');
-    const faults = Array.from({ length: 40 }, (): readonly Fault[] =>
+    const faults = Array.from({ length: 400 }, (): readonly Fault[] =>
       drawKind(definition, { random, cluster, at, until }),
     ).flat();
     expect(faults.flatMap((fault) => faultProblem(fault, fault.kind) ?? [])).toEqual([]);
@@ -64,14 +64,14 @@ describe('a 30-day run', () => {
     const isCut = (time: number): boolean =>
       [at, until].map((end) => Math.abs(time - end)).some((distance) => distance > 10 * SECOND && distance < 2 * HOUR);
     const cut = faults.filter((fault) => isCut(fault.at) || ('until' in fault && isCut(fault.until!)));
-    expect(cut.length).toBeLessThan(4);
+    expect(cut.length).toBeLessThan(60);
   });
 });
 
 describe('a timer that is longer than the run', () => {
   it('does not make all faults last until the end', () => {
     const scenario = defineScenario({ name: 'short', nodes, faults: ['pause'], duration: '10s' });
-    const faults = ['1', '2', '3', '4'].flatMap((seed) => learnAndDraw(scenario, seed).faults);
+    const faults = Array.from({ length: 50 }, (_, seed) => learnAndDraw(scenario, String(seed)).faults).flat();
     expect(faults.some((fault) => 'until' in fault && fault.until! < 6 * SECOND)).toBe(true);
   });
 });

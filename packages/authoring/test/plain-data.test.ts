@@ -152,11 +152,13 @@ describe('a message that its receiver changes', () => {
     ['an observer of sent messages', [keepsSent]],
   ])('stays the same for %s', ([who, checks]) => {
     const name = who.replaceAll(' ', '-');
-    const faults = ['duplication', 'replay'] as const;
+    const faults = [
+      { kind: 'duplication', at: 0, ppm: 500_000, spreadMicros: 5_000 },
+      { kind: 'replay', at: 0, ppm: 500_000, afterMicros: 100_000 },
+    ] as const;
     const scenario = defineScenario({ name, duration: '1s', nodes: { peer: [3, peer] }, faults, checks });
-    const reports = Array.from({ length: 10 }, (_, seed) => runSeed(scenario, String(seed)));
-    expect(reports.flatMap(({ violations }) => violations)).toEqual([]);
-    const covered = reports.flatMap(({ coverage }) => Object.keys(coverage));
-    expect(covered).toEqual(expect.arrayContaining(['network/duplicated', 'network/replayed']));
+    const { violations, coverage } = runSeed(scenario, '0');
+    expect(violations).toEqual([]);
+    expect(Object.keys(coverage)).toEqual(expect.arrayContaining(['network/duplicated', 'network/replayed']));
   });
 });

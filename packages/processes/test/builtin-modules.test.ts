@@ -106,13 +106,16 @@ it('looks up one address, or all of them', async () => {
 it('measures performance in virtual time', async () => {
   const program = `
     import { PerformanceObserver } from 'node:perf_hooks';
-    new PerformanceObserver((list) => console.log('seen', Math.round(list.getEntries()[0].duration)))
+    new PerformanceObserver((list) => console.log('seen', list.getEntries()[0].duration))
       .observe({ type: 'measure' });
     performance.mark('start');
     await new Promise((resolve) => setTimeout(resolve, 50));
-    console.log(Math.round(performance.measure('wait', 'start').duration));
+    console.log(performance.measure('wait', 'start').duration);
   `;
-  expect(await run(program)).toEqual(['50', 'seen 50']);
+  const [duration, seen] = await run(program);
+  // As in Node.js, a timer can be off by about a millisecond.
+  expect(Math.abs(Number(duration) - 50)).toBeLessThan(2);
+  expect(seen).toBe(`seen ${duration}`);
 });
 
 it('signs with crypto.subtle', async () => {

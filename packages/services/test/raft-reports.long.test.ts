@@ -51,7 +51,8 @@ it('a story shows the request behind a vote, and omits faults that had no effect
   edit('src/raft.mjs', 'await this.#storage.append(entries.slice(first));', '');
   const everywhere = { nodes: [0, 1, 2], at: 1, until: 900_000 };
   const report = await run(
-    { kind: 'no-keep-alive', ...everywhere },
+    // This fault ends before the first HTTP request.
+    { kind: 'no-keep-alive', ...everywhere, until: 100 },
     { kind: 'slow-disk', extraMicros: 100, ...everywhere },
   );
   expect(report).toContain('whose request claims a log up to entry 99');

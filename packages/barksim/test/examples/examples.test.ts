@@ -4,6 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { beforeEach, expect, it } from 'vitest';
+import { seedsBelow, StoredRuns } from '../../../../testing/stored-runs.ts';
 import { IS_NIGHTLY, SLOW, workingDirectory } from '../../../../testing/test-kit.ts';
 import { installPackages, VITEST_CONFIG } from '../support/install-packages.ts';
 import { barksim, failureFilesIn, parsed } from '../support/run-barksim.ts';
@@ -11,8 +12,8 @@ import { typeErrors } from '../support/type-errors.ts';
 
 const EXAMPLES = fileURLToPath(new URL('../../../../examples', import.meta.url));
 
-/** A seed that finds the counter's `ignores-votes` bug. */
-const SEED = '11';
+/** A failing seed for each of the counter's bugs. */
+const seeds = new StoredRuns<string>(new URL('golden/counter-seeds.json', import.meta.url));
 
 beforeEach(installPackages);
 
@@ -47,20 +48,24 @@ it('the protocols survive all faults, and their bugs are found', SLOW, () => {
   copyExample('protocols');
   const passed = { status: 0, output: expect.stringMatching(/Tests +\d+ passed/) };
   expect(runVitest(['protocols.test.ts'])).toMatchObject(passed);
-  if (IS_NIGHTLY) expect(runVitest(['-t', 'a search finds'], { BARKSIM_SEEDS: '500' })).toMatchObject(passed);
+});
+
+// This comes before the other tests that use these seeds, because it renews them.
+it.for(['no-fsync', 'ignores-votes'])('the counter hands out a number twice with %s', SLOW, async (bug, context) => {
+  copyExample('counter');
+  async function isShownBy(seed: string): Promise<boolean> {
+    const { stdout } = await barksim(['run', 'counter', '--bug', bug, '--seed', seed]);
+    return /^Violated: results are unique/m.test(stdout);
+  }
+  await seeds.replay(context, bug, { isShownBy, candidates: () => seedsBelow(300) });
 });
 
 it("the counter's own tests pass", SLOW, () => {
   copyExample('counter');
-  // Outside the nightly run, the next test covers the other bug and `npm run compare-nodes` fuzzes the correct counter.
-  const ended = IS_NIGHTLY ? runVitest([]) : runVitest(['-t', 'a leader must ask'], { BARKSIM_SEED: SEED });
+  const seed = seeds.read()['ignores-votes']!;
+  // Outside the nightly run, `npm run compare-nodes` fuzzes the correct counter.
+  const ended = IS_NIGHTLY ? runVitest([]) : runVitest(['-t', 'a leader must ask'], { BARKSIM_SEED: seed });
   expect(ended).toMatchObject({ status: 0, output: expect.stringMatching(/Tests +\d+ passed/) });
-});
-
-it('the counter hands out a number twice if it saves without fsync', SLOW, async () => {
-  copyExample('counter');
-  const { stdout } = await barksim(['run', 'counter', '--bug', 'no-fsync', '--seed', '0']);
-  expect(stdout).toMatch(/^Violated: results are unique/m);
 });
 
 const SEARCHES = [
@@ -82,11 +87,12 @@ it('an exhaustive search of two-phase commit completes', SLOW, async () => {
 
 it('counter gives the same run with fuzz, run, replay and vitest', SLOW, async () => {
   copyExample('counter');
+  const seed = seeds.read()['ignores-votes']!;
   const options = ['--bug', 'ignores-votes', '--json'];
   const { failures } = parsed(
-    await barksim(['fuzz', 'counter', '--seeds', `${SEED}..${SEED}`, '--no-shrink', ...options]),
+    await barksim(['fuzz', 'counter', '--seeds', `${seed}..${seed}`, '--no-shrink', ...options]),
   );
-  const run = parsed(await barksim(['run', 'counter', '--seed', SEED, '--out', 'run', ...options])) as Run;
+  const run = parsed(await barksim(['run', 'counter', '--seed', seed, '--out', 'run', ...options])) as Run;
   const replay = parsed(await barksim(['replay', failures[0].file, '--json'])) as Run;
   const test = `
     import { simTest } from 'barksim/vitest';
@@ -94,7 +100,7 @@ it('counter gives the same run with fuzz, run, replay and vitest', SLOW, async (
     simTest('fails', counter, { bug: 'ignores-votes', shrink: false, failures: 'vitest' });
   `;
   fs.writeFileSync(path.join(workingDirectory(), 'sim/fails.test.ts'), test);
-  expect(runVitest(['fails.test.ts'], { BARKSIM_SEED: SEED })).toMatchObject({ status: 1 });
+  expect(runVitest(['fails.test.ts'], { BARKSIM_SEED: seed })).toMatchObject({ status: 1 });
   expect([fingerprintIn('sim/failures'), replay.fingerprint, fingerprintIn('vitest')]).toEqual(
     Array(3).fill(run.fingerprint),
   );

@@ -35,6 +35,7 @@ export const race = defineScenario({
   nodes: { db: db({ always: LOST }) },
   workload: { deposit },
   test: { steps: 6 },
+  faults: [],
 });
 export const eventually = defineScenario({
   name: 'at-the-end',
@@ -98,7 +99,7 @@ const found = new Map<string, Record<string, string>>();
 /** Writes a scenario's original and shrunk failure files and returns their paths. The files are cached across tests. */
 async function failuresOf(scenario: string): Promise<[whole: string, small: string]> {
   if (!found.has(scenario)) {
-    const ended = await barksim(['fuzz', scenario, '--seeds', '1', '--no-shrink']);
+    const ended = await barksim(['fuzz', scenario, '--bail', '--no-shrink']);
     expect(ended).toMatchObject({ status: 1 });
     await barksim(['shrink', `sim/failures/${failureFilesIn('sim/failures')[0]}`, '--max-events', '3000']);
     const files = failureFilesIn('sim/failures').map((name) => `sim/failures/${name}`);

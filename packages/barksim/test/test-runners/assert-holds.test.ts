@@ -42,6 +42,15 @@ async function seedsRun(options: SimulationOptions = {}): Promise<number> {
   return seeds.size - 1;
 }
 
+/** Returns a scenario that calls `onRoll` in seed 3, and in no other. */
+function onlyInSeed3(onRoll: (roll: number, host: Host) => void): Scenario {
+  return {
+    ...dice(),
+    draw: ({ seed }) => ({ settings: { isChosen: seed === '3' }, faults: [] }),
+    build: (plan) => dice(plan.settings.isChosen ? { onRoll } : {}).build(plan),
+  };
+}
+
 describe('a simulation test', () => {
   it('passes if all seeds pass and reach the required coverage', async () => {
     expect(await seedsRun({ seeds: 30, mustCover: ['dice/six'] })).toBe(30);
@@ -79,15 +88,8 @@ Debug:  npx barksim debug ${file}`.trim(),
   });
 
   it('stops at the first failing seed and reports how many passed', async () => {
-    let streak = 0;
-    const scenario = dice({
-      onRoll(roll, { probe, clock }) {
-        streak = clock.monotonic() === 1_000 ? 0 : streak;
-        streak = roll === 6 ? streak + 1 : 0;
-        probe.always(streak < 3, 'dice/no-streak', 'fewer than three sixes in a row', 'three');
-      },
-    });
-    expect((await errorOf(scenario)).message).toMatch(/^dice fails with seed (\d+), after \1 of 100 seeds passed\n/);
+    const scenario = onlyInSeed3((_roll, { probe }) => probe.always(false, 'dice/on-the-table', 'a die', 'none'));
+    expect((await errorOf(scenario)).message).toMatch(/^dice fails with seed 3, after 3 of 100 seeds passed\n/);
   });
 
   it('shows the line of a handler that throws', async () => {
@@ -108,11 +110,11 @@ Debug:  npx barksim debug ${file}`.trim(),
   });
 
   it('reports the seed in which the scenario turns out to be invalid', async () => {
-    const onRoll = (_roll: number, { random }: Host): void => {
-      if (random.int(1, 200) === 1) throw new ScenarioError('the view has no term', undefined);
-    };
-    expect((await errorOf(dice({ onRoll }))).message).toMatch(
-      /^dice cannot run seed (\d+): the view has no term\n\nReplay: run this test again with BARKSIM_SEED=\1$/,
+    const scenario = onlyInSeed3(() => {
+      throw new ScenarioError('the view has no term', undefined);
+    });
+    expect((await errorOf(scenario)).message).toBe(
+      'dice cannot run seed 3: the view has no term\n\nReplay: run this test again with BARKSIM_SEED=3',
     );
   });
 

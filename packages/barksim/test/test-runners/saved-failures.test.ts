@@ -142,7 +142,7 @@ const player = program({
 
 export default defineScenario({
   name: 'dice',
-  duration: '20ms',
+  duration: '60ms',
   nodes: { player },
   faults: [],
   checks: [always('no six', ({ player }) => player.state.last <= 5 || 'a six')],

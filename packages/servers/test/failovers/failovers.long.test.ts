@@ -1,12 +1,15 @@
-/** Fuzzes replicated servers with the default faults. Only `cutOff` specifies a fault. */
+/** Fuzzes replicated servers with the default faults. Only `cutOff` and `minReplicas` specify a fault. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { callFromEventLoop, runSeed, type Scenario } from '@barksim/sim-core';
+import { StoredRuns } from '../../../../testing/stored-runs.ts';
 import { sized } from '../../../../testing/test-kit.ts';
 import { needPostgres, needRedis } from '../installed-servers.ts';
 import { cutOff, minReplicas, sentinel } from './sentinel.sim.ts';
 import { ownPromotion, promotion, staleRead, synchronousPromotion, synchronousRead } from './standby.sim.ts';
 
 const LONG = { timeout: 1_800_000 };
+
+const storedSeeds = new StoredRuns<number>(new URL('../golden/failovers.json', import.meta.url));
 
 const firstSeeds = (count: number): number[] => Array.from({ length: count }, (_, index) => index + 1);
 const seedsWithLoss = (count: number): number[] => firstSeeds(count).map((turn) => 6 * turn - 3);
@@ -35,7 +38,7 @@ describe('Redis with Sentinels', LONG, () => {
     ['by default', sentinel],
     ['even with min-replicas-to-write', minReplicas],
   ])('loses acknowledged writes in a failover, %s', async (_settings, scenario) => {
-    const { problem, promotions } = await search(scenario, [1]);
+    const { problem, promotions } = await search(scenario, firstSeeds(40));
     expect(problem).toContain('acknowledged writes are lost');
     expect(promotions).toBeGreaterThan(0);
   });
@@ -49,17 +52,22 @@ describe('Redis with Sentinels', LONG, () => {
 describe('PostgreSQL with a standby', LONG, () => {
   beforeEach((context) => void needPostgres(context));
 
-  it('serves stale reads', async () => {
-    expect((await search(staleRead, [4])).problem).toContain('the standby lacks');
+  it('serves stale reads', async (context) => {
+    await storedSeeds.replay(context, 'a stale read', {
+      isShownBy: async (seed) => ((await search(staleRead, [seed])).problem ?? '').includes('the standby lacks'),
+      candidates: () => firstSeeds(100),
+    });
   });
 
   it('never serves stale reads with remote_apply', async () => {
     expect((await search(synchronousRead, firstSeeds(sized(2, 100)))).problem).toBeUndefined();
   });
 
-  it('loses commits in a promotion', async () => {
-    // If this seed stops failing, search `seedsWithLoss(10)`. The problem starts with the new seed.
-    expect((await search(promotion, [15])).problem).toMatch(/the commit of \w+ is lost/);
+  it('loses commits in a promotion', async (context) => {
+    await storedSeeds.replay(context, 'a lost commit', {
+      isShownBy: async (seed) => /the commit of \w+ is lost/.test((await search(promotion, [seed])).problem ?? ''),
+      candidates: () => seedsWithLoss(100),
+    });
   });
 
   it('loses no commits in a promotion if the standby is synchronous', async () => {

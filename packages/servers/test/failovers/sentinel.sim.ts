@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { Redis } from 'ioredis';
 import { defineScenario, type ScenarioOptions } from '@barksim/authoring';
 import { redisSentinel, redisServer, type RedisOptions } from '@barksim/servers';
-import { SECOND } from '@barksim/sim-core';
+import { SECOND, type Fault } from '@barksim/sim-core';
 
 const sentinels = ['sentinel1', 'sentinel2', 'sentinel3'].map((host) => ({ host, port: 26_379 }));
 const connect = () => new Redis({ sentinels, name: 'mymaster', commandTimeout: 1_000 }).on('error', () => {});
@@ -34,17 +34,20 @@ function scenarioOf(name: string, options: RedisOptions, faults?: ScenarioOption
   });
 }
 
-export const sentinel = scenarioOf('sentinel', {});
-export const minReplicas = scenarioOf('min-replicas', {
-  settings: { 'min-replicas-to-write': 1, 'min-replicas-max-lag': 2 },
-});
-
 /** The client stays with the former primary. */
-export const cutOff = scenarioOf('cut-off', {}, [
+const CUT_OFF: readonly Fault[] = [
   {
     kind: 'partition',
     groups: [['redis1'], ['redis2', 'sentinel1', 'sentinel2', 'sentinel3']],
     at: 0,
     until: 20 * SECOND,
   },
-]);
+];
+
+export const sentinel = scenarioOf('sentinel', {});
+export const cutOff = scenarioOf('cut-off', {}, CUT_OFF);
+export const minReplicas = scenarioOf(
+  'min-replicas',
+  { settings: { 'min-replicas-to-write': 1, 'min-replicas-max-lag': 2 } },
+  CUT_OFF,
+);

@@ -41,7 +41,7 @@ const run = (scenario: Scenario, seed = 0) => callFromEventLoop(() => runSeed(sc
 
 it('finds a reply sent before its sync with the default faults, and shows the cause from the log', async () => {
   const scenario = scenarioOf('server', 'answers-first');
-  for (let seed = 0; seed < 40; seed += 2) {
+  for (let seed = 0; seed < 200; seed += 2) {
     const failure = failureOf(scenario, await run(scenario, seed));
     if (failure === undefined) continue;
     const { story } = await callFromEventLoop(() => withStory(scenario, failure));

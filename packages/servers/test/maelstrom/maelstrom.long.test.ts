@@ -2,6 +2,7 @@
 import { beforeEach, expect, it } from 'vitest';
 import { withStory } from '@barksim/debugger';
 import { failureOf, runSeed, SECOND, type RunReport, type Scenario } from '@barksim/sim-core';
+import { searchSeeds } from '../../../../testing/test-kit.ts';
 import {
   MAELSTROM_WORKLOADS,
   maelstromScenario,
@@ -17,6 +18,12 @@ function scenarioOf(workload: string, mistake = 'none', faults?: MaelstromOption
 }
 
 const run = (...options: Parameters<typeof scenarioOf>): RunReport => runSeed(scenarioOf(...options), '1');
+
+const findViolation = (scenario: Scenario): Promise<RunReport> =>
+  searchSeeds(
+    (seed) => runSeed(scenario, seed),
+    ({ verdict }) => verdict === 'violation',
+  );
 
 it.each(MAELSTROM_WORKLOADS)('passes a correct %s solution, and runs all checks', (workload) => {
   const { verdict, violations, tested } = run(workload);
@@ -36,17 +43,18 @@ it.each([
   ['g-counter', 'stale-sum', /but the sum is/],
   ['g-counter', 'lww', /but the sum is/],
   ['lin-kv', 'cached-reads', /^linearizable/],
-])('finds the bug in %s: %s', (workload, mistake, pattern) => {
-  const [violation] = run(workload, mistake, workload === 'echo' ? [] : undefined).violations;
+])('finds the bug in %s: %s', async (workload, mistake, pattern) => {
+  const scenario = scenarioOf(workload, mistake, workload === 'echo' ? [] : undefined);
+  const [violation] = (await findViolation(scenario)).violations;
   expect(`${violation?.property}: ${violation?.seen}`).toMatch(pattern);
 });
 
 it.each([
   ['no-retry', 'partition', /a partition separates.*sends broadcast .*lost/s],
   ['none', 'kill', /is killed.*: starts/s],
-] as const)('follows only the lost value in a story, with the bug %s and a %s', (mistake, fault, cause) => {
+] as const)('follows only the lost value in a story, with the bug %s and a %s', async (mistake, fault, cause) => {
   const scenario = scenarioOf('broadcast', mistake, [fault]);
-  const { story, violation } = withStory(scenario, failureOf(scenario, runSeed(scenario, '1'))!);
+  const { story, violation } = withStory(scenario, failureOf(scenario, await findViolation(scenario))!);
   const text = story!.lines.map((line) => line.text).join('\n');
   expect(text).toMatch(cause);
   expect(new Set(text.match(/(?<="message":)\d+/g))).toEqual(new Set(violation.seen.match(/\d{4,}/g)));

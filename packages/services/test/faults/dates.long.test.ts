@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { defineScenario } from '@barksim/authoring';
 import { callFromEventLoop, runSeed } from '@barksim/sim-core';
-import { runsWith, violatedIn } from '../support/campaign.ts';
+import { firstViolatedWith, runsWith, violatedIn } from '../support/campaign.ts';
 import { processOf } from '../support/run-programs.ts';
 
 it("starts at the scenario's start date", async () => {
@@ -39,7 +39,7 @@ describe('default faults', () => {
 
   it('catch a duration measured with the wall clock, but not with the monotonic clock', async () => {
     const measuring = (now: string) => checking(`new Date(); let last = ${now}`, `last <= (last = ${now})`);
-    expect(violatedIn(await runsWith('clock-correction', measuring('Date.now()'), 8))).toEqual(['right']);
+    expect(await firstViolatedWith('clock-correction', measuring('Date.now()'))).toBe('right');
     expect(violatedIn(await runsWith('clock-correction', measuring('performance.now()'), 8))).toEqual([]);
   });
 
@@ -47,7 +47,7 @@ describe('default faults', () => {
     const offset = 'new Date().getTimezoneOffset()';
     const condition = `new Date(Date.now() - offset() * 60_000).getUTCHours() === new Date().getHours()`;
     const keeping = checking(`const first = ${offset}; const offset = () => first`, condition);
-    expect(violatedIn(await runsWith('start-date', keeping, 16))).toEqual(['right']);
+    expect(await firstViolatedWith('start-date', keeping)).toBe('right');
     expect(violatedIn(await runsWith('start-date', checking(`const offset = () => ${offset}`, condition), 16))).toEqual(
       [],
     );

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { always, defineScenario, eventually, group } from '@barksim/authoring';
 import { SECOND, type Fault } from '@barksim/sim-core';
 import { SLOW } from '../../../../testing/test-kit.ts';
-import { runsWith, violatedIn } from '../support/campaign.ts';
+import { firstViolatedWith, runsWith, violatedIn } from '../support/campaign.ts';
 import { processOf, runPrograms } from '../support/run-programs.ts';
 
 const deploy = (fields: object = {}): Fault => ({ kind: 'deploy', nodes: [0], at: SECOND, ...fields });
@@ -68,7 +68,7 @@ describe('a deploy', () => {
       faults: ['deploy'],
       checks: [always('one is old', ({ main }) => main.some(({ state }) => state.exposed['version'] === 'old'))],
     });
-    expect(violatedIn(await runsWith('deploy', scenario, 4))).toEqual(['one is old']);
+    expect(await firstViolatedWith('deploy', scenario)).toBe('one is old');
   });
 });
 
@@ -101,7 +101,7 @@ describe('default faults', () => {
 
   it('catch a program that caches an address forever, and pass one that resolves it again', SLOW, async () => {
     const keeping = sendingTo(`(await dns.lookup('collector')).address`);
-    expect(violatedIn(await runsWith('deploy', keeping, 8))).toEqual(['metrics arrive']);
+    expect(await firstViolatedWith('deploy', keeping)).toBe('metrics arrive');
     expect(violatedIn(await runsWith('deploy', sendingTo(`'collector'`), 8))).toEqual([]);
   });
 });

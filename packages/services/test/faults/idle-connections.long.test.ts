@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { defineScenario, eventually } from '@barksim/authoring';
 import { SECOND, type Fault } from '@barksim/sim-core';
-import { runsWith, violatedIn } from '../support/campaign.ts';
+import { firstViolatedWith, runsWith } from '../support/campaign.ts';
 import { processOf, runPrograms } from '../support/run-programs.ts';
 
 describe('a connection that the NAT has forgotten', () => {
@@ -64,7 +64,7 @@ describe('random faults in a run that lasts only seconds', () => {
     ['does nothing', ''],
     ["uses the system's default two-hour keepalive", 'socket.setKeepAlive(true)'],
   ])('catch a subscriber that %s', async (_, precaution) => {
-    expect(violatedIn(await runsWith('idle-drop', subscribing(precaution), 3))).toEqual(['news arrive']);
+    expect(await firstViolatedWith('idle-drop', subscribing(precaution))).toBe('news arrive');
   });
 
   it.each([

@@ -21,6 +21,21 @@ async function violatedBy(seed: number, scenario: Scenario): Promise<string[]> {
   return violatedIn([await callFromEventLoop(() => runSeed(scenario, String(seed)))]);
 }
 
+/** Returns the first of these seeds that violates the property. */
+async function findSeed(seeds: readonly number[], scenario: Scenario, property: string): Promise<number> {
+  for (const seed of seeds) if ((await violatedBy(seed, scenario)).includes(property)) return seed;
+  return expect.unreachable(`none of the seeds ${seeds.join(', ')} violates ${property}`);
+}
+
+/** Returns ten seeds that set up the same situation as `first`. That depends on a seed's number, not on its draws. */
+const situation = (first: number): number[] => Array.from({ length: 10 }, (_, round) => first + 48 * round);
+
+/** Returns the servers that a seed's plan crashes right after a reply. */
+async function calleesIn(scenario: Scenario, seed: number): Promise<unknown[]> {
+  const { faults } = await callFromEventLoop(() => learnAndDraw(scenario, String(seed)));
+  return faults.flatMap((each) => (each.kind === 'call-fault' && each.callees) || []);
+}
+
 describe('a server that loses power right after its reply', () => {
   const storing = (sync: string) => ({
     store: `let file;
@@ -44,17 +59,22 @@ describe('a server that loses power right after its reply', () => {
   });
   const fault: Fault = { kind: 'call-fault', nodes: ['client'], action: 'crash-callee', at: 0, until: 5 * SECOND };
 
-  it('loses a write in seed 10 if it did not await the sync', async () => {
-    expect(await violatedBy(10, scenarioOf(storing('')))).toEqual(['nothing is lost']);
-    expect(await violatedBy(10, scenarioOf(storing('await')))).toEqual([]);
+  it('loses a write if it did not await the sync', async () => {
+    const scenario = scenarioOf(storing(''));
+    const seeds: number[] = [];
+    for (let seed = 0; seed < 300; seed += 1) if ((await calleesIn(scenario, seed)).length > 0) seeds.push(seed);
+    const seed = await findSeed(seeds, scenario, 'nothing is lost');
+    expect(await violatedBy(seed, scenarioOf(storing('await')))).toEqual([]);
   });
 
   it('must be a fault target, in a scenario that allows crashes', async () => {
     const { store, client } = storing('');
     const nodes = { store: processOf('store', PRELUDE + store), client: processOf('client', PRELUDE + client) };
     const calleesWith = async (faults: object) => {
-      const plan = await callFromEventLoop(() => learnAndDraw(defineScenario({ name: 'on', nodes, faults }), '10'));
-      return [...new Set(plan.faults.flatMap((each) => (each.kind === 'call-fault' && each.callees) || []))];
+      const scenario = defineScenario({ name: 'on', nodes, faults });
+      const callees: unknown[] = [];
+      for (let seed = 0; seed < 100; seed += 1) callees.push(...(await calleesIn(scenario, seed)));
+      return [...new Set(callees)];
     };
     expect(await calleesWith({})).toEqual([0]);
     expect(await calleesWith({ on: ['client'] })).toEqual([]);
@@ -73,7 +93,7 @@ describe('a server that loses power right after its reply', () => {
   });
 });
 
-it('seed 6 finds a file left open by a partial upload', async () => {
+it('a dead connection finds a file left open by a partial upload', async () => {
   const uploading = (save: string): Scenario =>
     scenarioOf({
       app: `import { createWriteStream } from 'node:fs'; import { pipeline } from 'node:stream';
@@ -86,16 +106,14 @@ it('seed 6 finds a file left open by a partial upload', async () => {
           await fetch('http://app/' + id, { method: 'PUT', body: 'x'.repeat(5000) }).catch(() => {});
         }`,
     });
-  expect(await violatedBy(6, uploading('request.pipe(file)'))).toEqual(['process/no-leak']);
-  expect(await violatedBy(6, uploading('pipeline(request, file, () => {})'))).toEqual([]);
+  const seed = await findSeed(situation(6), uploading('request.pipe(file)'), 'process/no-leak');
+  expect(await violatedBy(seed, uploading('pipeline(request, file, () => {})'))).toEqual([]);
 });
 
-it.each([
-  [10_000, []],
-  [200_000, ['a body never fills its buffer']],
-])('seed 27 holds up a piped download of %i bytes only if it exceeds the stream buffers', async (size, violated) => {
-  const scenario = scenarioOf({
-    app: `import { createWriteStream } from 'node:fs';
+it('a slow sink holds up a piped download only if it exceeds the stream buffers', async () => {
+  const downloading = (size: number): Scenario =>
+    scenarioOf({
+      app: `import { createWriteStream } from 'node:fs';
       for (let id = 0; id < 20; id += 1) {
         await sleep(200);
         const [body] = await once(http.get('http://files/' + id), 'response');
@@ -103,12 +121,13 @@ it.each([
         await sleep(20);
         always(body.readableLength < body.readableHighWaterMark, 'a body never fills its buffer');
       }`,
-    files: `http.createServer((_, response) => response.end('x'.repeat(${size}))).listen(80);`,
-  });
-  expect(await violatedBy(27, scenario)).toEqual(violated);
+      files: `http.createServer((_, response) => response.end('x'.repeat(${size}))).listen(80);`,
+    });
+  const seed = await findSeed(situation(27), downloading(200_000), 'a body never fills its buffer');
+  expect(await violatedBy(seed, downloading(10_000))).toEqual([]);
 });
 
-it('seed 27 finds a download that mistakes a close for an error while opening its file', async () => {
+it('a slow sink finds a download that mistakes a close for an error while opening its file', async () => {
   const downloading = (isBroken: string): Scenario =>
     scenarioOf({
       app: `for (let id = 0; id < 20; id += 1) {
@@ -125,11 +144,11 @@ it('seed 27 finds a download that mistakes a close for an error while opening it
           setTimeout(() => response.end('tail'), 10);
         }).listen(80);`,
     });
-  expect(await violatedBy(27, downloading('!socket.readable'))).toEqual(['no whole download is dropped']);
-  expect(await violatedBy(27, downloading('!socket.readable && !response.complete'))).toEqual([]);
+  const seed = await findSeed(situation(27), downloading('!socket.readable'), 'no whole download is dropped');
+  expect(await violatedBy(seed, downloading('!socket.readable && !response.complete'))).toEqual([]);
 });
 
-it('seed 30 finds a scheduler that skips a run after an early timer and a stall', async () => {
+it('a stall finds a scheduler that skips a run after an early timer', async () => {
   const scheduling = (second: string): Scenario =>
     scenarioOf({
       app: `const after = (millis) => millis - (millis % 2000) + 2000;
@@ -145,11 +164,11 @@ it('seed 30 finds a scheduler that skips a run after an early timer and a stall'
           setTimeout(check, due - now);
         })();`,
     });
-  expect(await violatedBy(30, scheduling('Date.now()'))).toEqual(['no run is skipped']);
-  expect(await violatedBy(30, scheduling('now'))).toEqual([]);
+  const seed = await findSeed(situation(30), scheduling('Date.now()'), 'no run is skipped');
+  expect(await violatedBy(seed, scheduling('now'))).toEqual([]);
 });
 
-it('seed 45 finds a client that treats an accepted connection as a success', async () => {
+it('a proxy without a backend finds a client that treats an accepted connection as a success', async () => {
   const sending = (success: string): Scenario =>
     scenarioOf({
       mail: `(await import('node:net'))
@@ -164,6 +183,6 @@ it('seed 45 finds a client that treats an accepted connection as a success', asy
           always(!isSent || socket.bytesRead > 0, 'a sent mail has arrived');
         }`,
     });
-  expect(await violatedBy(45, sending('connect'))).toEqual(['a sent mail has arrived']);
-  expect(await violatedBy(45, sending('data'))).toEqual([]);
+  const seed = await findSeed(situation(45), sending('connect'), 'a sent mail has arrived');
+  expect(await violatedBy(seed, sending('data'))).toEqual([]);
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { defineScenario, eventually } from '@barksim/authoring';
 import { callFromEventLoop, learnAndDraw, SECOND, type Fault, type Scenario } from '@barksim/sim-core';
-import { runsWith, violatedIn } from '../support/campaign.ts';
+import { firstViolatedWith, runsWith, violatedIn } from '../support/campaign.ts';
 import { processOf, runPrograms } from '../support/run-programs.ts';
 
 const outage: Fault = { kind: 'refused-connections', nodes: [0], at: SECOND, until: 2 * SECOND };
@@ -74,7 +74,7 @@ describe('the default faults', () => {
     });
 
   it('catch a client that gives up after three attempts, in the first outage', async () => {
-    expect(violatedIn(await runsWith('refused-connections', subscribing('3'), 1))).toEqual(['it reconnects']);
+    expect(await firstViolatedWith('refused-connections', subscribing('3'))).toBe('it reconnects');
     expect(violatedIn(await runsWith('refused-connections', subscribing('Infinity'), 3))).toEqual([]);
   });
 

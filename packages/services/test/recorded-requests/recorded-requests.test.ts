@@ -5,7 +5,7 @@ import { findRunGaps, shrinkFailure } from '@barksim/fuzzer';
 import { recordInputs } from '@barksim/processes';
 import { recordedRequests } from '@barksim/services';
 import { addCounts, callFromEventLoop, failureOf, NO_FAULTS, runSeed, type Scenario } from '@barksim/sim-core';
-import { sized, SLOW, temporaryFolder } from '../../../../testing/test-kit.ts';
+import { searchSeeds, sized, SLOW, temporaryFolder } from '../../../../testing/test-kit.ts';
 import { entry, har } from '../support/har.ts';
 
 const as = (token: string) => ({ headers: { Authorization: `Bearer ${token}` } });
@@ -129,8 +129,10 @@ describe('a recording', () => {
   });
 
   it('sends a write twice concurrently, and shrinks the race to one step', SLOW, async () => {
-    // If a change makes this seed pass, use the next seed that fails.
-    const report = await run(scenarios.racy, 0);
+    const report = await searchSeeds(
+      (seed) => run(scenarios.racy, Number(seed)),
+      ({ verdict }) => verdict === 'violation',
+    );
     expect(report.violations[0]!.seen).toContain('sold twice');
     const shrunk = await shrinkFailure(scenarios.racy, failureOf(scenarios.racy, report)!, { maxEvents: 20_000 });
     expect(shrunk!.plan.workload!.steps.map(({ name }) => name)).toEqual(['POST /orders']);

@@ -2,6 +2,7 @@
 import { firstSeeds, runCampaign } from '@barksim/fuzzer';
 import { callFromEventLoop, runSeed } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
+import { seedsBelow, StoredRuns } from '../../../../testing/stored-runs.ts';
 import * as pairs from '../fixtures/verdict/pairs.sim.ts';
 
 it('a comment does not matter', async () => {
@@ -13,16 +14,21 @@ it('a comment does not matter', async () => {
   }
 });
 
-// To find new seeds, call runCampaign({ scenario, seeds: firstSeeds(40), bail: true }).
-it.each([
-  ['the location or wording of a throw', pairs.thrown, '2', 'step read'],
-  ['an extra assertion', pairs.assertions, '2', 'step read'],
-  ['the name of a route', pairs.route, '2', 'process/answers: shop does not answer POST /products/'],
-  ['an unrelated timer', pairs.timer, '1', 'process/calls-end: poller waits forever'],
-  ['a gateway in front of the service', pairs.gateway, '2', 'finalCheck'],
-])('%s does not matter', async (_what, scenarios, seed, finding) => {
-  for (const scenario of scenarios) {
-    const [violation] = (await callFromEventLoop(() => runSeed(scenario, seed))).violations;
-    expect(violation?.title ?? violation?.property).toContain(finding);
+const seeds = new StoredRuns<string>(new URL('golden/verdict-seeds.json', import.meta.url));
+
+it.for([
+  ['the location or wording of a throw', pairs.thrown, 'step read'],
+  ['an extra assertion', pairs.assertions, 'step read'],
+  ['the name of a route', pairs.route, 'process/answers: shop does not answer POST /products/'],
+  ['an unrelated timer', pairs.timer, 'process/calls-end: poller waits forever'],
+  ['a gateway in front of the service', pairs.gateway, 'finalCheck'],
+] as const)('%s does not matter', async ([what, scenarios, finding], context) => {
+  async function isShownBy(seed: string): Promise<boolean> {
+    for (const scenario of scenarios) {
+      const [violation] = (await callFromEventLoop(() => runSeed(scenario, seed))).violations;
+      if (!(violation?.title ?? violation?.property ?? '').includes(finding)) return false;
+    }
+    return true;
   }
+  await seeds.replay(context, what, { isShownBy, candidates: () => seedsBelow(200) });
 });

@@ -18,7 +18,7 @@ import {
   type Scenario,
 } from '@barksim/sim-core';
 import { MAX_WAITING_WORK } from '@barksim/sim-core/internal';
-import { SLOW } from '../../../../testing/test-kit.ts';
+import { searchSeeds, SLOW } from '../../../../testing/test-kit.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { runScript } from '../../../debugger/test/support/debug-script.ts';
 import * as scenarios from '../fixtures/workload/store.sim.ts';
@@ -62,7 +62,10 @@ describe('a workload', () => {
   });
 
   it('finds a race, and shrinks it to two steps', SLOW, async () => {
-    const report = await run(scenarios.racy, '0');
+    const report = await searchSeeds(
+      (seed) => run(scenarios.racy, seed),
+      ({ verdict }) => verdict === 'violation',
+    );
     expect(report.violations[0]!.seen).toMatch(/^AssertionError: \d+ is given twice \(.*store\.sim\.ts:\d+\)$/);
     const shrunk = await shrinkFailure(scenarios.racy, failureOf(scenarios.racy, report)!, { maxEvents: 60_000 });
     expect(shrunk!.plan.workload!.steps.map(({ name }) => name)).toEqual(['count', 'count']);

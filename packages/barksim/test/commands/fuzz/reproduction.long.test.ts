@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { filesIn, workingDirectory } from '../../../../../testing/test-kit.ts';
+import { filesIn, searchSeeds, workingDirectory } from '../../../../../testing/test-kit.ts';
 import { installPackages } from '../../support/install-packages.ts';
 import { barksim, splitLikeShell } from '../../support/run-barksim.ts';
 
@@ -82,12 +82,19 @@ describe('every seed and command in a report reproduces its failure', () => {
     fs.writeFileSync(path.join(workingDirectory(), file), SCENARIO);
     const bug = "--bug 'very forgetful'";
     const reporters = '--reporter json=out/report.json --reporter junit=out/report.xml --reporter github';
-    const { stdout } = await barksim(
-      splitLikeShell(`fuzz ${scenario} ${bug} --until 1500ms --seeds 2..2 --out out ${reporters}`),
+    async function fuzz(seed: string) {
+      fs.rmSync(path.join(workingDirectory(), 'out'), { recursive: true, force: true });
+      const ended = await barksim(
+        splitLikeShell(`fuzz ${scenario} ${bug} --until 1500ms --seeds ${seed}..${seed} --out out ${reporters}`),
+      );
+      const [failure] = JSON.parse(read('out/report.json')).failures;
+      return { ...ended, shrunk: failure && JSON.parse(read(failure.smallFile)) };
+    }
+    const { stdout, shrunk } = await searchSeeds(
+      fuzz,
+      (found) => found.shrunk?.seed !== found.shrunk?.failingSeed.seed,
     );
-    const [{ smallFile }] = JSON.parse(read('out/report.json')).failures;
-    const { seed, failingSeed } = JSON.parse(read(smallFile));
-    expect(seed).not.toBe(failingSeed.seed);
+    const { failingSeed } = shrunk;
 
     const page = read(`out/${filesIn('out').find((name) => name.endsWith('.html'))!}`).split('<script')[0]!;
     const replay = commandsIn(stdout).find((args) => args.startsWith('replay'))!;
@@ -110,7 +117,7 @@ describe('every seed and command in a report reproduces its failure', () => {
 
   it('for programs without a scenario', async () => {
     fs.writeFileSync(path.join(workingDirectory(), 'my job.mjs'), JOB);
-    const options = ['--env', 'LIMIT=1 %', '--faults', 'crash', '--duration', '2s', '--seeds', '1..1', '--no-shrink'];
+    const options = ['--env', 'LIMIT=1 %', '--faults', 'crash', '--duration', '2s', '--bail', '--no-shrink'];
     const { stdout } = await barksim(['fuzz', 'job=my job.mjs', ...options, '--reporter', 'github']);
     const commands = commandsIn(stdout).map((args) => args.replaceAll('%25', '%'));
     // The `run` command appears twice: escaped in the annotation, and unescaped at the end of the log.

@@ -70,7 +70,7 @@ it('runs fixed seeds and saved failures on pull requests, and new seeds every ni
   // Save a failure, then fix the bug that caused it.
   const broken = "export default { ...correct, build: (plan) => correct.build(plan, 'answers-before-saving') };";
   writeProject({ 'sim/counter.sim.ts': COUNTER.replace('export default', 'const correct =') + broken });
-  await barksim(['fuzz', 'counter', '--seeds', '4..4']);
+  await barksim(['fuzz', 'counter', '--bail']);
   writeProject({ 'sim/counter.sim.ts': COUNTER });
   const workflow = fs.readFileSync(path.join(workingDirectory(), '.github/workflows/barksim.yml'), 'utf8');
   const argumentsFor = (event: string, runNumber: string): string[] => {

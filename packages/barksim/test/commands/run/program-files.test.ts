@@ -47,7 +47,7 @@ describe('with program files, barksim', () => {
   });
 
   it('saves an uncaught error as a failure that can be replayed', SLOW, async () => {
-    const options = ['--faults', 'crash', '--duration', '2s', '--seeds', '1..1', '--no-shrink'];
+    const options = ['--faults', 'crash', '--duration', '2s', '--bail', '--no-shrink'];
     const { status, stdout } = await barksim(['fuzz', 'n1,n2=server.ts', 'client.ts', ...options]);
     expect(stdout).toMatch(/seen {6}uncaught TypeError: fetch failed: .+ \(client\.ts:5\)/);
     expect(status).toBe(1);

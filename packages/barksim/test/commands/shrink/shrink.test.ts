@@ -3,21 +3,31 @@ import path from 'node:path';
 import { describeFailure } from '@barksim/debugger';
 import { readFailureFile, shrinkFailure } from '@barksim/fuzzer';
 import { findScenario } from '@barksim/scenarios';
+import { runSeed } from '@barksim/sim-core';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { filesIn, SLOW, workingDirectory } from '../../../../../testing/test-kit.ts';
+import { filesIn, searchSeeds, SLOW, workingDirectory } from '../../../../../testing/test-kit.ts';
 import { shrinkAndSave } from '../../../src/commands/shrink.ts';
 import { shrinkFurtherLines } from '../../../src/output/command-lines.ts';
 import { createTerminal } from '../../../src/output/terminal.ts';
 import { barksim, LIBRARY, parsed } from '../../support/run-barksim.ts';
-import { FAILING, readProjectFile, writeTinyProject } from '../../support/tiny-project.ts';
+import { FAILING, readProjectFile, saveFailure, writeTinyProject } from '../../support/tiny-project.ts';
 
 beforeEach(writeTinyProject);
 
 const LIMIT = ['--max-events', '500000'];
 
+/** Saves a failure that has plenty of events to remove, and returns its file. */
+async function saveLongFailure(): Promise<string> {
+  const { seed } = await searchSeeds(
+    (each) => runSeed(findScenario('raft/swarm')!, each, { bug: 'E9', maxEvents: 3_000 }),
+    ({ violations, events }) => violations[0]?.property === 'raft/election-restriction' && events > 1_000,
+  );
+  return saveFailure(['raft/swarm', '--bug', 'E9', '--seed', seed]);
+}
+
 describe('shrink', () => {
   it('writes a smaller failure next to the original, which stays unchanged', SLOW, async () => {
-    const { file } = parsed(await barksim(['run', 'raft/swarm', '--bug', 'E9', '--json']));
+    const file = await saveLongFailure();
     const original = readProjectFile(file);
     const ended = await barksim(['shrink', file, ...LIMIT, '--json']);
     expect(ended.status).toBe(1);
@@ -30,7 +40,7 @@ describe('shrink', () => {
   });
 
   it("keeps an earlier command's smaller run when interrupted", SLOW, async () => {
-    const { file } = parsed(await barksim(['run', 'raft/swarm', '--bug', 'E9', '--json']));
+    const file = await saveLongFailure();
     const earlier = parsed(await barksim(['shrink', file, ...LIMIT, '--json']));
     const original = path.resolve(workingDirectory(), file);
     const terminal = createTerminal(process, {}, 'barksim');
@@ -40,7 +50,7 @@ describe('shrink', () => {
   });
 
   it('says that it was interrupted and how to continue', async () => {
-    const { file } = parsed(await barksim(['run', 'raft/swarm', '--bug', 'E9', '--json']));
+    const file = await saveLongFailure();
     const found = readFailureFile(path.resolve(workingDirectory(), file));
     const small = (await shrinkFailure(findScenario('raft/swarm')!, found, { signal: AbortSignal.abort() }))!;
     expect(describeFailure(small, undefined)).toContain('shrinking, which was interrupted');

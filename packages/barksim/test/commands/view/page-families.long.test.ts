@@ -5,7 +5,7 @@ import { readFailureFile } from '@barksim/fuzzer';
 import { incidents, scenarios } from '@barksim/scenarios';
 import type { Page } from 'playwright-core';
 import { afterAll, expect, it } from 'vitest';
-import { workingDirectory } from '../../../../../testing/test-kit.ts';
+import { searchSeeds, workingDirectory } from '../../../../../testing/test-kit.ts';
 import { COUNTER } from '../../support/counter-template.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { closeBrowser, openPage } from '../../../../view/test/support/open-page.ts';
@@ -65,12 +65,12 @@ export default defineScenario({
 
 const incident = incidents[0]!;
 
-/** The `run` arguments that produce a failure in each family. */
+/** The `run` arguments that produce a failure in each family. Without `--seed`, the test searches for one. */
 const FAMILIES = {
-  raft: 'raft/swarm --bug E1 --seed 0',
-  barkfs: 'barkfs/swarm --bug S1 --seed 0',
-  incident: `${incident.scenario.name} --bug ${incident.bug} --seed 0`,
-  'state machine': 'counter.sim.ts --bug answers-before-saving --seed 4',
+  raft: 'raft/swarm --bug E1',
+  barkfs: 'barkfs/swarm --bug S1',
+  incident: `${incident.scenario.name} --bug ${incident.bug}`,
+  'state machine': 'counter.sim.ts --bug answers-before-saving',
   raftServers: 'stock.sim.mjs --seed no-faults',
   service: 'visits.sim.mjs --seed no-faults',
   'built-in rule': 'crash.sim.mjs --seed no-faults',
@@ -96,7 +96,13 @@ it.for(Object.entries(FAMILIES))(
   "%s: the page matches the report's headline and location, and the diagram fills most of it",
   async ([family, args], context) => {
     for (const [name, text] of Object.entries(FILES)) fs.writeFileSync(path.join(workingDirectory(), name), text);
-    const report = await barksim(['run', ...args.split(' '), '--out', 'out']);
+    const command = ['run', ...args.split(' '), '--out', 'out'];
+    const report = args.includes('--seed')
+      ? await barksim(command)
+      : await searchSeeds(
+          (seed) => barksim([...command, '--seed', seed]),
+          ({ status }) => status === 1,
+        );
     expect(report).toMatchObject({ status: 1 });
     const file = path.join(workingDirectory(), 'out', failureFilesIn('out')[0]!);
     expect(await barksim(['view', file, '--out', 'page.html'])).toMatchObject({ status: 0 });

@@ -26,16 +26,12 @@ describe("a failure's page", () => {
     writeProject({ 'counter.sim.ts': COUNTER });
     if (file !== undefined) return;
     const out = temporaryFolder('failures ');
-    const ended = await barksim([
-      'fuzz',
-      'counter.sim.ts',
-      '--bug=answers-before-saving',
-      '--seeds=4..4',
-      '--out',
-      out,
-    ]);
+    const ended = await barksim(['fuzz', 'counter.sim.ts', '--bug=answers-before-saving', '--bail', '--out', out]);
     expect(ended).toMatchObject({ status: 1, stderr: expect.not.stringContaining('barksim:') });
-    file = path.join(out, 'counter.seed-4.bug-answers-before-saving.html');
+    file = path.join(
+      out,
+      fs.readdirSync(out).find((name) => name.endsWith('.html'))!,
+    );
     failure = readFailureFile(file.replace('.html', '.small.json'));
   });
 

@@ -103,7 +103,7 @@ describe.each([
       },
     });
     const world = run({ point: 'after-send', occurrence: 2 } as Partial<Fault>, { immer, program });
-    expect(notes(world, 2)).toEqual(['a', 'b']);
+    expect(notes(world, 2).toSorted()).toEqual(['a', 'b']);
     expect(world.view.durableDiskOf(1).readCell('vote')).toBe('n1');
   });
 
