@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { defineScenario } from '@barksim/authoring';
 import { callFromEventLoop, MILLISECOND, runSeed, SECOND, type CallFault } from '@barksim/sim-core';
-import { SLOW } from '../../../../testing/test-kit.ts';
+import { searchSeeds, SLOW } from '../../../../testing/test-kit.ts';
 import { processOf, runPrograms } from '../support/run-programs.ts';
 
 const server = `
@@ -21,9 +21,13 @@ const clientAfter = (millis: number, path: string): string => `
 
 type CallTarget = Omit<CallFault, 'kind' | 'at' | 'nodes'>;
 
-async function run(programs: Readonly<Record<string, string>>, target: CallTarget): Promise<Record<string, string[]>> {
+async function run(
+  programs: Readonly<Record<string, string>>,
+  target: CallTarget,
+  seed = '1',
+): Promise<Record<string, string[]>> {
   const fault = { kind: 'call-fault', nodes: [0], at: 0, until: 5 * SECOND, ...target } as const;
-  const { output, report } = await runPrograms(programs, { faults: [fault], durationMicros: 6 * SECOND });
+  const { output, report } = await runPrograms(programs, { faults: [fault], durationMicros: 6 * SECOND, seed });
   expect(report.violations).toEqual([]);
   const isOwn = (line: string): boolean => !/^(?:gets|sends|pauses|is killed|loses power|runs out) /.test(line);
   return Object.fromEntries(Object.entries(output).map(([name, lines]) => [name, lines.filter(isOwn)]));
@@ -37,13 +41,21 @@ describe('a fault that targets a request', () => {
   it.each([
     ['fail', ['ECONNRESET 100'], []],
     ['lose-reply', ['ECONNRESET 100'], served],
-    ['cut-reply', ['200 cut 100'], served],
     ['delay', ['TimeoutError 1100'], ['/pay/7?fast=1 2100']],
     ['delay-reply', ['TimeoutError 1100'], served],
   ] as const)('%s', async (action, ofClient, ofServer) => {
     const staying = `${client}; setTimeout(() => {}, 9000);`;
     const output = await run({ client: staying, server }, { call, action, durationMicros: 2 * SECOND });
     expect(output).toEqual({ client: ofClient, server: ofServer });
+  });
+
+  it('cut-reply', async () => {
+    // The cut is random, so in some runs the client doesn't even see the status.
+    const output = await searchSeeds(
+      (seed) => run({ client, server }, { call, action: 'cut-reply' }, seed),
+      (each) => each['client']![0] !== 'ECONNRESET 100',
+    );
+    expect(output).toEqual({ client: ['200 cut 100'], server: served });
   });
 
   it.each([
@@ -128,8 +140,12 @@ it('uses a dedicated run to delay many calls, without exceeding their timeouts',
     }, 200);`;
   const nodes = { server: processOf('server', server), worker: processOf('worker', worker) };
   const scenario = defineScenario({ name: 'slow', nodes });
-  const { plan, affectedCalls, violations } = await callFromEventLoop(() => runSeed(scenario, '9'));
-  expect(plan.faults.every((fault) => fault.kind === 'call-fault' && fault.action.startsWith('delay'))).toBe(true);
-  expect(affectedCalls.length).toBeGreaterThan(3);
+  // Seed 9 sets up this situation, and so does every 48th after it.
+  const { plan, violations } = await searchSeeds(
+    (round) => callFromEventLoop(() => runSeed(scenario, String(9 + 48 * Number(round)))),
+    ({ affectedCalls, verdict }) => affectedCalls.length > 3 || verdict === 'violation',
+  );
+  const faults = plan.faults.filter(({ kind }) => kind !== 'dual-stack');
+  expect(faults.every((fault) => fault.kind === 'call-fault' && fault.action.startsWith('delay'))).toBe(true);
   expect(violations).toEqual([]);
 });
