@@ -48,12 +48,17 @@ function checkEntry(id) {
   if (!isGood) throw new Error(text);
 }
 
+function replaysExactly(file, folder) {
+  const { saved, fingerprint, violations } = resultOf('replay', file, `--out=${folder}`);
+  return fingerprint === saved.fingerprint && violations.length > 0;
+}
+
 /** Returns a defect's failure file, after renewing it if necessary. */
 function renewDefect(id, folder) {
   const file = path.resolve('failure.json');
   const old = fs.existsSync(file) ? readJson(file) : undefined;
   const shrink = (large) => resultOf('shrink', large, `--out=${folder}`).file;
-  if (old === undefined || resultOf('replay', file, `--out=${folder}`).outcome !== 'reproduced') {
+  if (old === undefined || !replaysExactly(file, folder)) {
     const small = (old && shrink(file)) ?? shrink(findFailure(id, old?.violation.property, folder));
     fs.writeFileSync(file, `${JSON.stringify({ ...readJson(small), lastEvents: [] }, undefined, 2)}\n`);
   }

@@ -67,14 +67,15 @@ describe('the service zoo', () => {
     const rows = bugs.map(({ name, mistake, source }) => [`\`${name}\``, mistake, source, stored[name] ?? '']);
     const table = markdown(['bug', 'mistake', 'modeled on', 'seed'], rows).join('\n');
     const section = `\n\nThe first 100 seeds find ${found} of these ${bugs.length} bugs.\n\n${table}\n\n`;
-    await expectInPage('docs/internals/service-zoo.md', /(?<=<!-- bugs: begin -->).*(?=<!-- bugs: end -->)/s, section);
-    await expectInPage('README.md', /(?<=100 seeds, barksim finds )\d+ of the \d+/, `${found} of the ${bugs.length}`);
+    const parts = [
+      ['docs/internals/service-zoo.md', /(?<=<!-- bugs: begin -->).*(?=<!-- bugs: end -->)/s, section],
+      ['README.md', /(?<=100 seeds, barksim finds )\d+ of the \d+/, `${found} of the ${bugs.length}`],
+    ] as const;
+    for (const [name, part, text] of parts) {
+      const file = path.join(THIS_CHECKOUT, name);
+      const page = fs.readFileSync(file, 'utf8');
+      expect(page).toMatch(part);
+      await expect(page.replace(part, () => text)).toMatchFileSnapshot(file);
+    }
   });
 });
-
-async function expectInPage(name: string, part: RegExp, text: string): Promise<void> {
-  const file = path.join(THIS_CHECKOUT, name);
-  const page = fs.readFileSync(file, 'utf8');
-  expect(page).toMatch(part);
-  await expect(page.replace(part, () => text)).toMatchFileSnapshot(file);
-}

@@ -131,7 +131,7 @@ function verdictOf({ saved, replay, other, similarCount }: ReplayReport): string
       if (report.remarks.some(({ title }) => coversTitle(title, property)))
         return `Accepted: ${property} still occurs, but this scenario accepts it or only warns about it.`;
       if (saved.plan.sharedSeed !== undefined) return describePass(saved, 'against new serial runs');
-      if (isSameRun) return describePass(saved, 'in the same run');
+
       return describePass(saved, `in ${counted(similarCount, 'similar run')}`);
   }
 }

@@ -37,9 +37,8 @@ export async function replayAndSearch(
 ): Promise<SearchedReplay> {
   const saved = { scenario, seed: failure.seed, options: replayOptions(failure), trace };
   const replay = await limit(saved, () => replayWithStory(scenario, failure, tracingFor({ trace, narration })));
-  // If the run is unchanged, timing can't be what hid the bug.
-  if (replay.isSameRun || replay.failure !== undefined || replay.divergence !== undefined)
-    return { replay, similarCount: 0 };
+  if (replay.failure !== undefined || replay.divergence !== undefined) return { replay, similarCount: 0 };
+  // Search even if the fingerprint is unchanged, because it doesn't cover values, such as a program's random numbers.
   const runs = similarRuns(scenario, failure);
   let similarCount = 0;
   let next = runs.next();

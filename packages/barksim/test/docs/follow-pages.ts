@@ -339,8 +339,8 @@ export function testPages(topic: keyof typeof TOPICS): void {
       followed += withLastSeed(text.slice(position, block.index));
       const written = withLastSeed(block[0]);
       const shown = await followBlock(written, text.slice(block.index));
-      const changed = `the verdict of \`${written.split('\n')[1]}\` is now "${verdictOf(shown)}"\n${shown}`;
-      expect(verdictOf(shown), changed).toBe(verdictOf(written));
+      if (verdictOf(shown) !== verdictOf(written))
+        throw new Error(`the verdict of \`${written.split('\n')[1]}\` is now "${verdictOf(shown)}"\n${shown}`);
       followed += shown;
       position = block.index + block[0].length;
     }

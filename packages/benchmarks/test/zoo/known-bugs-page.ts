@@ -32,8 +32,8 @@ failure, or [harm](../reference/scenario.md#rules-and-harm), is harder, so the l
 barksim finds bugs.
 
 Runs with such failures are stored in \`packages/benchmarks/golden/known-harm.json\`. They come from many searches, so a
-single search finds fewer. \`npm run zoo:harm\` measures how many it finds, and how soon. "Open" means that the bug may do
-harm, but we have no run that shows it.`;
+single search finds fewer. \`npm run zoo:harm\` measures how many it finds, and how soon. "Open" means that the bug may
+do harm, but we have no run that shows it.`;
 
 const HARMLESS = `## Harmless bugs
 
@@ -60,7 +60,8 @@ export function knownBugsPage(swarms: readonly Scenario[], seeds: FailingSeeds, 
 
 function summarize(harms: readonly (HarmfulRun | null)[]): string {
   const shown = harms.filter((each) => each !== null).length;
-  return `Of the ${harms.length} bugs that may do harm, ${shown} have a stored run and ${harms.length - shown} are open.`;
+  const open = harms.length - shown;
+  return `Of the ${harms.length} bugs that may do harm, ${shown} have a stored run and ${open} are open.`;
 }
 
 function describeHarm(saved: HarmfulRun | null | undefined): string {

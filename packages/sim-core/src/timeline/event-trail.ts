@@ -105,10 +105,8 @@ class TrailBuilder {
     for (const realm of world.realms) realm.startDiagnosis?.();
     try {
       execute(world, () => this.#run());
-      ending =
-        world.results.findings.firstViolation === null
-          ? 'pass'
-          : `violation of ${world.results.findings.firstViolation.property} (${world.results.findings.firstViolation.seen})`;
+      const { firstViolation } = world.results.findings;
+      ending = firstViolation === null ? 'pass' : `violation of ${firstViolation.property} (${firstViolation.seen})`;
     } catch (error) {
       ending = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
       if (!(error instanceof ContractError)) ending = `the harness failed with ${ending}`;
