@@ -49,16 +49,17 @@ describe('once faults have stopped', () => {
     expect(cluster.violations[0]!.seen).toMatch(/rejected entries 51 times in a row/);
   });
 
-  it(`${names.NO_LIVELOCK}: a follower may reject entries as long as it accepts snapshot chunks`, () => {
-    for (const [nextOffset, found] of [
-      [6, undefined],
+  it(`${names.NO_LIVELOCK}: a follower may reject entries as long as it accepts new snapshot chunks`, () => {
+    for (const [newBytes, found] of [
+      [3, undefined],
       [0, names.NO_LIVELOCK],
     ] as const) {
       const cluster = quiet();
       for (let count = 0; count < 60; count += 1) {
         cluster.nowMicros += 10;
         cluster.send(3, 0, refusal);
-        cluster.send(3, 0, { type: 'snapshot-chunk-reply', term: 1, offset: 3, nextOffset });
+        const offset = count * newBytes;
+        cluster.send(3, 0, { type: 'snapshot-chunk-reply', term: 1, offset, nextOffset: offset + 3 });
       }
       expect(cluster.properties[0]).toBe(found);
     }

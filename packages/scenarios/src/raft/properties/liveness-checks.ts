@@ -35,7 +35,8 @@ export function checkNoLivelock(run: RaftRun, from: NodeId, to: NodeId, message:
       onRepeated(run, run.memory.snapshots[to]!, to, 'received a snapshot');
       break;
     case 'snapshot-chunk-reply':
-      if (message.nextOffset > message.offset) onAccepted(run, from);
+      if (message.nextOffset > run.memory.snapshotOffsets[from]!) onAccepted(run, from);
+      run.memory.snapshotOffsets[from] = message.nextOffset;
       break;
     case 'snapshot-reply':
       if (message.matchIndex > 0) onAccepted(run, from);

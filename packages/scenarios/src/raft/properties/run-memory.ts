@@ -70,6 +70,8 @@ export function newRunMemory({ clusterSize, spareCount, sessions }: ExtensionOpt
     /** The AppendEntries that each node has rejected and the snapshots it was sent, since it last accepted either. */
     rejections: perNode<Repetition>(() => ({ count: 0, sinceMicros: 0 })),
     snapshots: perNode<Repetition>(() => ({ count: 0, sinceMicros: 0 })),
+    /** How much of a snapshot each node had, according to its latest reply to a chunk. */
+    snapshotOffsets: perNode(() => 0),
     catchUps: perNode<CatchUp>(() => ({ term: 0, fromIndex: 0, messages: 0 })),
     /** The term of the leader that is expected to stay in power, or -1. */
     stableTerm: -1,
