@@ -20,9 +20,8 @@ export interface ReplayReport {
   readonly isRenewed: boolean;
 }
 
-export function outcomeOf({ replay, other, isRenewed }: ReplayReport): ReplayOutcome {
-  if (other !== undefined) return 'reproduced';
-  return isRenewed && replay.outcome === 'outdated' ? 'not-reproduced' : replay.outcome;
+export function outcomeOf({ replay, other }: ReplayReport): ReplayOutcome {
+  return other === undefined ? replay.outcome : 'reproduced';
 }
 
 export function describeReplay(
@@ -68,13 +67,13 @@ const OTHER_VERSION = 'saved by another version of barksim';
 function describeRenewal(terminal: Terminal, report: ReplayReport): string[] {
   const outcome = outcomeOf(report);
   const command = `${replayLine(terminal, report.file)} --renew`;
-  if (report.isRenewed && outcome === 'reproduced') return ['Renewed: the file now holds this failing run.'];
-  if (report.isRenewed) return ['Renewed: the file keeps its faults, but may no longer catch the bug.'];
+  if (report.isRenewed) return ['Renewed: the file now holds a run that fails this way.'];
   if (report.other !== undefined) return [`To keep this run in the original file: ${command}`];
   if (outcome !== 'outdated') return [];
   const advice =
-    `Outdated: the file was ${OTHER_VERSION}, so its run may now miss the bug. If the bug is fixed, renew the ` +
-    'file, ideally with the fix undone for a moment. Otherwise, fuzz to find the bug again.';
+    `Outdated: the file was ${OTHER_VERSION}, so its run may now miss the bug. Renew it with your fix undone ` +
+    'for a moment. If nothing fails even then, fuzz to get a new file. To accept this one as it is, run `fuzz` or ' +
+    'your tests with BARKSIM_RENEW=1.';
   return [wrapped(advice, terminal.width), `Renew: ${command}`];
 }
 
@@ -131,7 +130,6 @@ function verdictOf({ saved, replay, other, similarCount }: ReplayReport): string
       if (report.remarks.some(({ title }) => coversTitle(title, property)))
         return `Accepted: ${property} still occurs, but this scenario accepts it or only warns about it.`;
       if (saved.plan.sharedSeed !== undefined) return describePass(saved, 'against new serial runs');
-
       return describePass(saved, `in ${counted(similarCount, 'similar run')}`);
   }
 }

@@ -43,7 +43,8 @@ export async function replayAndSearch(
   let similarCount = 0;
   let next = runs.next();
   while (next.done !== true) {
-    const { seed, options } = next.value;
+    const { seed } = next.value;
+    const options = { ...next.value.options, focus: titleOf(failure.violation) };
     similarCount += 1;
     const similar = await limit({ scenario, seed, options }, () => {
       const report = runSeed(scenario, seed, options);

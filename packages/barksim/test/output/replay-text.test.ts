@@ -10,6 +10,7 @@ function reportWith(replay: object, run: object = {}): ReplayReport {
   return {
     saved,
     file: 'a.json',
+    similarCount: 22,
     replay: { outcome: 'reproduced', isSameRun: true, report, ...replay },
   } as unknown as ReplayReport;
 }
@@ -25,7 +26,7 @@ it.each([
   ],
   [/^Inconclusive: .* decided: no budget\.$/, { outcome: 'inconclusive' }, { inconclusive: ['no budget'] }],
   [/^Nondeterministic: .* differ\.$/, { outcome: 'nondeterministic', isSameRun: false }, {}],
-  [/^Not reproduced in the same run: paid\.$/, { outcome: 'not-reproduced' }, {}],
+  [/^Not reproduced in 22 similar runs: paid\.$/, { outcome: 'not-reproduced' }, {}],
   [/^Accepted: paid still occurs/, { outcome: 'not-reproduced' }, { remarks: [{ title: 'sent' }, { title: 'paid' }] }],
   [/the replay started over with real servers\.$/, { hasDroppedRecordings: true }, {}],
   [/no longer occur: a, b, c\.$/, {}, { unmatchedInterventions: ['a', 'b', 'c'] }],

@@ -253,7 +253,8 @@ export default defineScenario({
       const outdated = { status: 4, stdout: expect.stringContaining('another version of barksim') };
       for (const command of ['replay', 'shrink']) expect(await barksim([command, file])).toMatchObject(outdated);
       expect(await barksim(['fuzz', 'dice', ...FUZZ])).toMatchObject({ status: 0, stderr: outdated.stdout });
-      expect((await barksim(['replay', file, '--renew'])).status).toBe(0);
+      expect((await barksim(['replay', file, '--renew'])).status).toBe(4);
+      await barksim(['fuzz', 'dice', ...FUZZ], { env: { BARKSIM_RENEW: '1' } });
       expect((await barksim(['replay', file])).status).toBe(0);
     });
 

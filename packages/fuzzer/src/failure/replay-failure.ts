@@ -1,5 +1,6 @@
 /** Replays a failure from its plan and reports whether the bug is still there. */
 import {
+  coversTitle,
   ENGINE_VERSION,
   failureOf,
   isRuleOn,
@@ -153,7 +154,8 @@ function outcomeOf(scenario: Scenario, failure: Failure, report: RunReport): Rep
   if (!isStillChecked(scenario, failure, report)) return 'unchecked';
   // A shrunk failure is cut short, so skipped checks do not count.
   if (report.inconclusive.length > 0) return 'inconclusive';
-  return failure.engine === ENGINE_VERSION ? 'not-reproduced' : 'outdated';
+  const isAccepted = report.remarks.some((remark) => coversTitle(remark.title, title));
+  return isAccepted || failure.engine === ENGINE_VERSION ? 'not-reproduced' : 'outdated';
 }
 
 function isStillChecked(scenario: Scenario, failure: Failure, report: RunReport): boolean {

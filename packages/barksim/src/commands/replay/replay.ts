@@ -3,9 +3,9 @@ import path from 'node:path';
 import { performance } from 'node:perf_hooks';
 import type { InferredOptionTypes } from 'yargs';
 import { payloadDescriberOf, replayWithBreak, targetOfFailure } from '@barksim/debugger';
-import type { ReplayOutcome } from '@barksim/fuzzer';
+import { shrinkFailure, type ReplayOutcome } from '@barksim/fuzzer';
 import { asHarnessError, UsageError } from '@barksim/project';
-import { callFromEventLoop, replayOptions, type Failure } from '@barksim/sim-core';
+import { callFromEventLoop, replayOptions, titleOf } from '@barksim/sim-core';
 import { isCaptureFolder } from '../../cli/capture-folder.ts';
 import { defineCommand, refuseOptions } from '../../cli/command.ts';
 import { readFailure, readFailureToReplay, type FailureWithScenario } from '../../cli/failure-file.ts';
@@ -25,7 +25,7 @@ import { asInteger, parseValue } from '../../input/option-values.ts';
 import { describeDivergence } from '../../output/divergence-text.ts';
 import { Narration } from '../../output/narration.ts';
 import { checkOutDirectory, saveFailure, warnOfCredentials } from '../../output/out-directory.ts';
-import { withRunProgress } from '../../output/progress.ts';
+import { createShrinkProgress, withProgress, withRunProgress } from '../../output/progress.ts';
 import { describeReplay, outcomeOf, replayAsJson } from '../../output/replay-text.ts';
 import { print, printError, printJson, type Terminal } from '../../output/terminal.ts';
 import { TraceFile } from '../../output/trace-file.ts';
@@ -46,7 +46,7 @@ const OPTIONS = {
   renew: {
     type: 'boolean',
     conflicts: ['out'],
-    describe: 'Update the file for this version of barksim. If a similar run still fails, the file gets that run',
+    describe: 'If the saved run or a similar one still fails, save that run in the file',
   },
   trace: TRACE_OPTION,
   notes: NOTES_OPTION,
@@ -118,7 +118,7 @@ async function replay(terminal: Terminal, read: FailureWithScenario, args: Repla
     .catch(asHarnessError(`cannot replay ${file}`, { scenario: failure.scenario, seed, outcome: 'error' }))
     .finally(() => narration?.print(terminal, saved));
   const { replay: replayed, similar, similarCount } = searched;
-  const isRenewed = args.renew === true && renew(terminal, file, failure, searched);
+  const isRenewed = args.renew === true && (await renew(terminal, file, read, searched));
   const other = similar && {
     failure: similar.failure,
     file: isRenewed ? file : saveFailure(terminal, args.out ?? path.dirname(file), similar.failure),
@@ -135,15 +135,20 @@ async function replay(terminal: Terminal, read: FailureWithScenario, args: Repla
   return trace?.report(terminal, status) ?? status;
 }
 
-/**
- * Stores the run that reproduces the failure in its file. If there is none, only updates an outdated engine version.
- * Returns whether it wrote the file.
- */
-function renew(terminal: Terminal, file: string, saved: Failure, searched: SearchedReplay): boolean {
-  const { outcome, failure } = searched.replay;
-  const found = outcome === 'reproduced' ? failure : searched.similar?.failure;
-  if (found === undefined && outcome !== 'outdated') return false;
-  const renewed = found === undefined ? saved : withCommit(found);
+/** Stores a run that reproduces the failure in its file. Returns false if there is none. A shrunk file stays small. */
+async function renew(
+  terminal: Terminal,
+  file: string,
+  { scenario, failure: saved }: FailureWithScenario,
+  { replay: replayed, similar }: SearchedReplay,
+): Promise<boolean> {
+  const found = replayed.outcome === 'reproduced' ? replayed.failure : similar?.failure;
+  if (found === undefined || titleOf(found.violation) !== titleOf(saved.violation)) return false;
+  const needsShrinking = similar !== undefined && saved.foundIn !== undefined;
+  const small = needsShrinking
+    ? await withProgress(createShrinkProgress(terminal), (onProgress) => shrinkFailure(scenario, found, { onProgress }))
+    : undefined;
+  const renewed = withCommit(small === undefined ? found : await addStory(scenario, small));
   renewFile(file, renewed);
   warnOfCredentials(terminal, renewed, file);
   return true;
