@@ -66,7 +66,7 @@ async function runStep({ name, updates, line }, env, signal) {
   say(`updating ${updates}`);
   const timer = setInterval(() => say(linesOf(logFile).at(-1) ?? 'running'), STATUS_INTERVAL_MILLIS);
   const options = { cwd: root, env: { ...env, PROBLEMS: problemFile }, logFile, signal };
-  const status = await runTree(`exec 2>"$PROBLEMS"; ${line}`, options);
+  const status = await runTree(line, options);
   clearInterval(timer);
 
   const problems = linesOf(problemFile);
@@ -76,21 +76,21 @@ async function runStep({ name, updates, line }, env, signal) {
   return [`${name} (details in ${path.relative(root, logFile)})`, ...problems.map((text) => `  ${text}`)];
 }
 
-/** @param {readonly string[]} names the steps to run. Without any, runs all that aren't complete yet */
+/** @param {readonly string[]} names the steps to run, unless an unfinished rewrite has completed them */
 async function rewrite(names) {
   const env = await createEnvironment();
   const interruption = new AbortController();
   const { signal } = interruption;
   for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(name, () => interruption.abort());
 
-  const progress = names.length === 0 ? new Progress(root) : undefined;
-  const complete = STEPS.map(({ name }) => name).filter((name) => progress?.has(name));
+  const progress = new Progress(root);
+  const { complete } = progress;
   if (complete.length > 0) console.log(`Resuming. Already done: ${complete.join(', ')}.`);
-  const steps = STEPS.filter(({ name }) => (names.length === 0 ? !complete.includes(name) : names.includes(name)));
+  const remaining = () => STEPS.filter(({ name }) => names.includes(name) && !complete.includes(name));
 
   /** @type {string[]} */
   const failures = [];
-  await runSteps(steps, {
+  await runSteps(remaining(), {
     lanes: os.availableParallelism(),
     signal,
     async run(step) {
@@ -98,15 +98,19 @@ async function rewrite(names) {
       failures.push(...(problems ?? []));
       return problems === undefined;
     },
-    onComplete: ({ name }) => progress?.add(name),
+    onComplete: ({ name }) => void complete.push(name),
   });
 
+  progress.save();
   if (signal.aborted) exit(130, '\nInterrupted. What was found is saved, and the same command continues from there.');
   if (failures.length > 0) {
-    const advice = 'Fix these, or give up on a rare run (CONTRIBUTING.md, Stored runs). Then run this command again.';
+    const rest = remaining().map(({ name }) => name);
+    const advice =
+      'Fix these and run the command again, or give up on rare runs (CONTRIBUTING.md, Stored runs).\n' +
+      `If you only give up, finish with: npm run rewrite -- ${rest.join(' ')}`;
     exit(1, `\nNot updated:\n\n${failures.join('\n')}\n\n${advice}`);
   }
-  progress?.clear();
+  progress.clear();
   console.log("\nNo verdict has changed. Read `git diff`, and where a page's output changed, the text around it.");
 }
 
@@ -114,4 +118,4 @@ const names = process.argv.slice(2);
 if (names.includes('--help')) exit(0, USAGE);
 const unknown = names.find((name) => !STEPS.some((step) => step.name === name));
 if (unknown !== undefined) exit(2, `Unknown step "${unknown}".\n${USAGE}`);
-await rewrite(names);
+await rewrite(names.length > 0 ? names : STEPS.map(({ name }) => name));

@@ -1,5 +1,6 @@
 // @ts-check
-/** A vitest reporter for `npm run rewrite`. It prints progress to stdout, and each failed test to stderr. */
+/** A vitest reporter for `npm run rewrite`. It prints progress, and lists each failed test in the file `$PROBLEMS`. */
+import fs from 'node:fs';
 
 /** @import { TestCase, TestModule } from 'vitest/node' */
 
@@ -14,7 +15,7 @@ export default class RewriteReporter {
     const result = test.result();
     console.log(`${result.state}: ${test.fullName}`);
     if (result.state === 'skipped' && result.note !== undefined)
-      console.error(`${test.fullName}: skipped, ${result.note}`);
+      listProblem(`${test.fullName}: skipped, ${result.note}`);
     for (const error of result.errors ?? []) report(test.fullName, error);
   }
 
@@ -28,8 +29,13 @@ export default class RewriteReporter {
   }
 }
 
+/** @param {string} line */
+function listProblem(line) {
+  fs.appendFileSync(String(process.env['PROBLEMS']), `${line}\n`);
+}
+
 /** @type {(subject: string, error: { message: string, stack?: string, diff?: string }) => void} */
 function report(subject, { message, stack = message, diff = '' }) {
-  console.error(`${subject}: ${message.split('\n')[0]}`);
+  listProblem(`${subject}: ${message.split('\n')[0]}`);
   console.log(`${stack}\n${diff}`);
 }

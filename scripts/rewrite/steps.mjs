@@ -8,12 +8,12 @@
  * @typedef {object} Step
  * @property {string} name
  * @property {string} updates
- * @property {string} line a shell command. It prints progress to stdout, and whatever it couldn't update to stderr
+ * @property {string} line a shell command. It lists whatever it couldn't update in the file `$PROBLEMS`
  * @property {string[]} [after] the steps whose files it reads
  */
 
 const VITEST = 'node node_modules/vitest/vitest.mjs run --update=all --maxWorkers=1 --testTimeout=0';
-const STORIES = 'node packages/benchmarks/dist/stories/main.js --write';
+const STORIES = 'node packages/benchmarks/dist/stories/main.js --write 2>"$PROBLEMS"';
 
 /** @param {string[]} files relative to `packages/` */
 function tests(...files) {
@@ -36,11 +36,6 @@ export const STEPS = [
     updates: 'the runs in which those bugs do harm, and their page',
     line: tests('benchmarks/test/zoo/known-harm.test.ts'),
     after: ['known-bugs'],
-  },
-  {
-    name: 'barkfs-properties',
-    updates: 'the seeds that test the BarkFS properties',
-    line: tests('scenarios/test/barkfs/properties.test.ts'),
   },
   {
     name: 'course',
@@ -76,7 +71,7 @@ export const STEPS = [
   {
     name: 'gallery',
     updates: "the gallery's failure files, diagrams and pages",
-    line: 'node packages/gallery/rewrite.mjs',
+    line: `${tests('scenarios/test/incidents.test.ts')} && node packages/gallery/rewrite.mjs 2>"$PROBLEMS"`,
   },
   {
     name: 'fingerprints',
@@ -85,8 +80,9 @@ export const STEPS = [
   },
   {
     name: 'tests',
-    updates: 'the stored runs and transcripts of other tests',
+    updates: 'the stored runs of other tests',
     line: tests(
+      'scenarios/test/barkfs/properties.test.ts',
       'gallery/test/durability.long.test.ts',
       'servers/test/sessions/serial-runs.long.test.ts',
       'servers/test/failovers/failovers.long.test.ts',

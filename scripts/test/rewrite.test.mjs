@@ -96,13 +96,15 @@ describe('the steps', () => {
   });
 });
 
-it('a rewrite resumes after giving up on a run, and starts over after a change to the code', () => {
+it.each(['src/raft.ts', 'docs/guides/ci.md'])('a rewrite resumes, but starts over after an edit to %s', (file) => {
   const root = workingDirectory();
   execFileSync('git', ['init', '--quiet'], { cwd: root });
   writeProject({ '.gitignore': '.barksim' });
-  new Progress(root).add('guides');
-  writeProject({ 'test/golden/seeds.json': { rare: null } });
-  expect(new Progress(root).has('guides')).toBe(true);
-  writeProject({ 'src/raft.ts': '' });
-  expect(new Progress(root).has('guides')).toBe(false);
+  const interrupted = new Progress(root);
+  writeProject({ 'test/golden/seeds.json': {} });
+  interrupted.complete.push('course');
+  interrupted.save();
+  expect(new Progress(root).complete).toEqual(['course']);
+  writeProject({ [file]: '' });
+  expect(new Progress(root).complete).toEqual([]);
 });

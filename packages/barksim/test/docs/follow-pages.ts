@@ -16,7 +16,7 @@
  * A failure file name such as `shop.seed-4.json` must use the seed from the latest report. Outside the nightly run, a
  * guide's search starts at the next seed that the guide mentions. Other pages always search from seed 0.
  *
- * `npm run rewrite -- guides` updates the output on the pages, but never a verdict. Write that line by hand.
+ * `npm run rewrite -- guides` updates the output on the pages, except for its first line, which is the verdict.
  */
 import { spawn, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
@@ -49,8 +49,6 @@ const PROMPT = /^\(\d+\) (.*\n)/gm;
 const SEED_OF_FILE = /(?<=failures\/[\w-]+\.seed-)[\w-]+/g;
 /** Matches a seed in a failure file's name, or in the command that repeats a failing run. */
 const FAILING_SEED = new RegExp(`${SEED_OF_FILE.source}|(?<=barksim run [\\w-]+ --seed )\\d+`, 'g');
-/** Matches the parts of barksim's output that say how a command ended. */
-const VERDICT = /^Violated: .*|^VIOLATION|^✗|^Nondeterminism|^barksim:|: violation$| states pass$/gm;
 /**
  * Matches paths to the built-in nodes' sources. The test links barksim, so they point into this repository, whereas a
  * reader's would point into the installed package.
@@ -209,9 +207,10 @@ async function followBlock(block: string, rest: string): Promise<string> {
   return block;
 }
 
-/** Returns what a rewrite must not change in a block. For the reader's own programs, that's all of their output. */
+/** Returns what a rewrite must not change in a block: the first line after the command, apart from its numbers. */
 function verdictOf(block: string): string {
-  return block.includes('\n$ npx ') ? [...new Set(block.match(VERDICT))].join(', ') : block;
+  const [_fence, _command, first = ''] = block.split(/\n+/);
+  return first.replaceAll(/\d[\d,.]*/g, 'N');
 }
 
 /** These pages assume the buggy shop from the services guide. */

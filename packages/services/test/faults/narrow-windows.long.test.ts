@@ -93,7 +93,7 @@ describe('a server that loses power right after its reply', () => {
   });
 });
 
-it('a dead connection finds a file left open by a partial upload', async () => {
+it('a dead connection exposes a file left open by a partial upload', async () => {
   const uploading = (save: string): Scenario =>
     scenarioOf({
       app: `import { createWriteStream } from 'node:fs'; import { pipeline } from 'node:stream';
@@ -127,7 +127,7 @@ it('a slow sink holds up a piped download only if it exceeds the stream buffers'
   expect(await violatedBy(seed, downloading(10_000))).toEqual([]);
 });
 
-it('a slow sink finds a download that mistakes a close for an error while opening its file', async () => {
+it('a slow sink exposes a download that mistakes a close for an error while opening its file', async () => {
   const downloading = (isBroken: string): Scenario =>
     scenarioOf({
       app: `for (let id = 0; id < 20; id += 1) {
@@ -148,7 +148,7 @@ it('a slow sink finds a download that mistakes a close for an error while openin
   expect(await violatedBy(seed, downloading('!socket.readable && !response.complete'))).toEqual([]);
 });
 
-it('a stall finds a scheduler that skips a run after an early timer', async () => {
+it('a stall exposes a scheduler that skips a run after an early timer', async () => {
   const scheduling = (second: string): Scenario =>
     scenarioOf({
       app: `const after = (millis) => millis - (millis % 2000) + 2000;
@@ -168,7 +168,7 @@ it('a stall finds a scheduler that skips a run after an early timer', async () =
   expect(await violatedBy(seed, scheduling('now'))).toEqual([]);
 });
 
-it('a proxy without a backend finds a client that treats an accepted connection as a success', async () => {
+it('a proxy without a backend exposes a client that treats an accepted connection as a success', async () => {
   const sending = (success: string): Scenario =>
     scenarioOf({
       mail: `(await import('node:net'))

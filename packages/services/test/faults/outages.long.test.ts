@@ -73,7 +73,7 @@ describe('the default faults', () => {
       checks: [eventually('it reconnects', ({ worker }) => worker.state.exposed['isConnected'] === true)],
     });
 
-  it('catch a client that gives up after three attempts, in the first outage', async () => {
+  it('catch a client that gives up after three attempts', async () => {
     expect(await firstViolatedWith('refused-connections', subscribing('3'))).toBe('it reconnects');
     expect(violatedIn(await runsWith('refused-connections', subscribing('Infinity'), 3))).toEqual([]);
   });

@@ -23,13 +23,15 @@ afterAll(closeBrowser);
 
 it('guides the learner through the first four exercises', async () => {
   const transcript: string[] = [];
-  const learn = async (action = '', env = {}): Promise<void> => {
-    const { stdout, stderr } = await npx(`learn ${action}`, env);
+  const learn = async (action = '', env = {}, expectedStatus = 0): Promise<void> => {
+    const { status, stdout, stderr } = await npx(`learn ${action}`, env);
+    // A rewrite accepts any new transcript, so the verdicts are checked separately.
+    expect(status, `${stdout}${stderr}`).toBe(expectedStatus);
     transcript.push(`$ npx barksim learn ${action}`.trimEnd(), stdout + stderr);
   };
   await learn();
   for (const exercise of LADDER.slice(0, 4)) {
-    await learn();
+    await learn('', {}, 1);
     await learn('hint');
     const file = path.join('sim/course', exercise.name, exercise.file);
     fs.writeFileSync(path.join(workingDirectory(), file), solutionOf(readExerciseFile(exercise, exercise.file)));
