@@ -9,7 +9,10 @@ export interface Campaign {
   readonly seeds: number;
   /** The project that defines the scenario, relative to the repository root. Omitted for built-in scenarios. */
   readonly project?: string;
-  /** A known bug and a seed that exposes it. If set, only that seed runs, to measure how long its report takes. */
+  /**
+   * A known bug and a seed that exposes it. If set, only that seed runs, to measure how long its report takes. Both
+   * commits must execute the same run, so if that run changes, choose a new seed and a new baseline together.
+   */
   readonly failing?: { readonly bug: string; readonly seed: number };
   /**
    * The commit that `npm run bench` compares against. It is pinned so that small slowdowns add up and eventually fail.
