@@ -1,3 +1,5 @@
+import type { ReplayOutcome } from '@barksim/fuzzer';
+
 /** The CLI's exit statuses. Scripts and CI jobs rely on these numbers. */
 export const EXIT = {
   pass: 0,
@@ -12,3 +14,13 @@ export const EXIT = {
 } as const;
 
 export type ExitStatus = (typeof EXIT)[keyof typeof EXIT];
+
+export const REPLAY_STATUS: Readonly<Record<ReplayOutcome, ExitStatus>> = {
+  reproduced: EXIT.violation,
+  different: EXIT.violation,
+  'not-reproduced': EXIT.pass,
+  outdated: EXIT.inconclusive,
+  unchecked: EXIT.usage,
+  inconclusive: EXIT.inconclusive,
+  nondeterministic: EXIT.harness,
+};

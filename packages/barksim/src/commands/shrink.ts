@@ -18,12 +18,12 @@ import { readFailure } from '../cli/failure-file.ts';
 import { untilInterrupted } from '../cli/interruption.ts';
 import { SCENARIO_OPTIONS, withScenarioOptions } from '../cli/named-scenario.ts';
 import { FILE_ARGUMENT, JSON_OPTION, OUT_OPTION, SEED_TIME_OPTION } from '../cli/shared-options.ts';
-import { EXIT } from '../exit-status.ts';
+import { EXIT, REPLAY_STATUS } from '../exit-status.ts';
 import { asInteger } from '../input/option-values.ts';
 import { replayLine, shrinkFurtherLines } from '../output/command-lines.ts';
 import { checkOutDirectory, writeOrWarn } from '../output/out-directory.ts';
 import { createShrinkProgress, withProgress, withRunProgress } from '../output/progress.ts';
-import { describeUnchecked, describeUnshrinkable } from '../output/replay-text.ts';
+import { describeUnshrinkable } from '../output/replay-text.ts';
 import { print, printJson, type Terminal } from '../output/terminal.ts';
 import { withCommit } from '../project/commit.ts';
 import { addStory, replayFailure, runSeed } from '../runs/runs.ts';
@@ -56,11 +56,9 @@ export const shrinkCommand = defineCommand({
     if (saved === undefined) {
       if (args.json === true) printJson(terminal, { events: null, file: null });
       if (isInterrupted) return EXIT.interrupted;
-      const { outcome } = await replayFailure(scenario, failure);
-      const text = outcome === 'unchecked' ? describeUnchecked(failure) : describeUnshrinkable(terminal, file, failure);
-      if (args.json !== true) print(terminal, printable(text));
-      if (outcome === 'unchecked') return EXIT.usage;
-      return outcome === 'outdated' ? EXIT.inconclusive : EXIT.pass;
+      const replay = await replayFailure(scenario, failure);
+      if (args.json !== true) print(terminal, printable(describeUnshrinkable(terminal, file, failure, replay)));
+      return REPLAY_STATUS[replay.outcome];
     }
     const { failure: shrunk, smallFile } = saved;
     const { failingSeed, events, plan, foundIn } = shrunk;

@@ -14,6 +14,8 @@ export interface SavedFailure {
   readonly file: string;
   /** Undefined if the failure no longer occurs. */
   readonly failure: Failure | undefined;
+  /** Whether the file passes, but comes from another engine version. */
+  readonly isOutdated: boolean;
 }
 
 /** The result of checking whether a rule violation leads to user-visible harm. */

@@ -68,7 +68,7 @@ export function saveFailure(terminal: Terminal, directory: string, failure: Fail
   }
 }
 
-export function warnOfCredentials(terminal: Terminal, failure: Failure, file: string): void {
+function warnOfCredentials(terminal: Terminal, failure: Failure, file: string): void {
   const warning = describeCredentials(failure, file);
   if (warning === undefined || warnedTerminals.has(terminal)) return;
   warnedTerminals.add(terminal);

@@ -16,11 +16,11 @@ export interface ReplayReport {
   readonly other: { readonly failure: Failure; readonly file: string | undefined } | undefined;
   /** The number of similar runs that were tried. */
   readonly similarCount: number;
-  /** Whether `--renew` has rewritten the file. */
-  readonly isRenewed: boolean;
+  /** Whether `--renew` has marked the file as current. Undefined without that option. */
+  readonly isRenewed: boolean | undefined;
 }
 
-export function outcomeOf({ replay, other }: ReplayReport): ReplayOutcome {
+export function outcomeOf({ replay, other }: Pick<ReplayReport, 'replay' | 'other'>): ReplayOutcome {
   return other === undefined ? replay.outcome : 'reproduced';
 }
 
@@ -65,11 +65,15 @@ const OTHER_VERSION = 'saved by another version of barksim';
 
 /** Says what `--renew` did, or how to use it if the file needs it. */
 function describeRenewal(terminal: Terminal, report: ReplayReport): string[] {
-  const outcome = outcomeOf(report);
+  const { isRenewed, other } = report;
   const command = `${replayLine(terminal, report.file)} --renew`;
-  if (report.isRenewed) return ['Renewed: the file now holds a run that fails this way.'];
-  if (report.other !== undefined) return [`To keep this run in the original file: ${command}`];
-  if (outcome !== 'outdated') return [];
+  if (isRenewed === false) return ['Not renewed. Undo your fix and try again, or fuzz to get a new file.'];
+  if (isRenewed === true) {
+    const added = other?.file === undefined ? [] : [`Commit the similar run too: ${printable(other.file)}`];
+    return ['Renewed: the file is marked as current.', ...added];
+  }
+  if (other !== undefined) return [`To keep this run as a regression test too: ${command}`];
+  if (outcomeOf(report) !== 'outdated') return [];
   const advice =
     `Outdated: the file was ${OTHER_VERSION}, so its run may now miss the bug. Renew it with your fix undone ` +
     'for a moment. If nothing fails even then, fuzz to get a new file. To accept this one as it is, run `fuzz` or ' +
@@ -81,7 +85,7 @@ function describeRenewal(terminal: Terminal, report: ReplayReport): string[] {
 export function describeOutdated(file: string): string {
   return (
     `${file} passes, but it was ${OTHER_VERSION}, so it may now miss its bug. ` +
-    'If that bug is fixed, renew the file by running this again with BARKSIM_RENEW=1'
+    'To check it, undo your fix and use `barksim replay --renew`. To accept it, run this again with BARKSIM_RENEW=1'
   );
 }
 
@@ -106,7 +110,7 @@ function verdictOf({ saved, replay, other, similarCount }: ReplayReport): string
   const { outcome, report, isSameRun } = replay;
   const [found] = report.violations;
   if (other !== undefined)
-    return `Reproduced: the saved run now passes, but a variation of it (seed ${other.failure.seed}) still fails.`;
+    return `Reproduced: the saved run now passes, but a similar run (seed ${other.failure.seed}) fails the same check.`;
   switch (outcome) {
     case 'reproduced': {
       const position = `at event ${grouped(found!.eventIndex)} instead of ${grouped(eventIndex)}`;
@@ -116,7 +120,7 @@ function verdictOf({ saved, replay, other, similarCount }: ReplayReport): string
         : 'Reproduced: the same property fails at the same event, but the run has changed.';
     }
     case 'different':
-      return `A different property fails: ${titleOf(found!)} instead of ${property}.`;
+      return describeDifferent(saved, replay);
     case 'unchecked':
       return describeUnchecked(saved);
     case 'inconclusive': {
@@ -134,8 +138,11 @@ function verdictOf({ saved, replay, other, similarCount }: ReplayReport): string
   }
 }
 
-/** Explains that `shrink` has nothing to do, because the saved run passes. */
-export function describeUnshrinkable(terminal: Terminal, file: string, failure: Failure): string {
+/** Explains that `shrink` has nothing to do, because the saved violation doesn't occur. */
+export function describeUnshrinkable(terminal: Terminal, file: string, failure: Failure, replay: Replay): string {
+  if (replay.outcome === 'unchecked') return describeUnchecked(failure);
+  if (replay.outcome === 'different')
+    return `${describeDifferent(failure, replay)} To see it: ${replayLine(terminal, file)}`;
   const version = failure.engine === ENGINE_VERSION ? '' : ` The file was ${OTHER_VERSION}.`;
   return `${describePass(failure, 'in the saved run')}${version} To try similar runs: ${replayLine(terminal, file)}`;
 }
@@ -143,10 +150,14 @@ export function describeUnshrinkable(terminal: Terminal, file: string, failure: 
 function describePass({ violation, isCheckListed }: Failure, where: string): string {
   const doubt =
     isCheckListed === true ? '' : ' Make sure that the assertion or observer() check that reported it still exists.';
-  return `Not reproduced ${where}: ${titleOf(violation)}.${doubt}`;
+  return `Not reproduced ${where}: no violation of "${titleOf(violation)}".${doubt}`;
 }
 
-export function describeUnchecked({ violation }: Failure): string {
+function describeDifferent({ violation }: Failure, { report }: Replay): string {
+  return `A different property fails: ${titleOf(report.violations[0]!)} instead of ${titleOf(violation)}.`;
+}
+
+function describeUnchecked({ violation }: Failure): string {
   return (
     `Not checked: ${violation.property} no longer runs, so the bug may still be there. ` +
     'Restore the check, or update its name in the file.'
@@ -176,7 +187,7 @@ export function replayAsJson(replayReport: ReplayReport, wallMillis: number): ob
     unmatchedInterventions,
     hasDroppedRecordings: replay.hasDroppedRecordings,
     similarRuns: replayReport.similarCount,
-    isRenewed: replayReport.isRenewed,
+    isRenewed: replayReport.isRenewed === true,
     otherSeed:
       other === undefined
         ? null

@@ -51,14 +51,17 @@ export async function replaySavedFile(
     );
   const isOutdated = passes && replay.outcome === 'outdated';
   const renews = isOutdated && process.env['BARKSIM_RENEW'] === '1';
-  if (renews) renewFile(file, saved);
+  if (renews) renewFile(file);
   return { ...searched, isOutdated: isOutdated && !renews };
 }
 
-/** Replaces a file with this failure, marked with the current engine version. */
-export function renewFile(file: string, failure: Failure): void {
+/**
+ * Marks a file with the current engine version. Its run never changes, because a new run that fails the same check may
+ * come from another bug.
+ */
+export function renewFile(file: string): void {
   try {
-    replaceFailureFile(file, { ...failure, engine: ENGINE_VERSION });
+    replaceFailureFile(file, { ...readFailureFile(file), engine: ENGINE_VERSION });
   } catch (error) {
     throw new UsageError(`cannot renew ${file}: ${describeFileError(error)}`);
   }

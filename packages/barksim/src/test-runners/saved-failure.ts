@@ -41,7 +41,8 @@ export async function checkSavedFailure(test: SimulationTest, file: string): Pro
   if (found === undefined) return;
   const description = describeFailure(found, howToRepeat(found.seed), { width: TEXT_WIDTH });
   const debug = similar === undefined ? debugLine(scenario, file) : saveFailure(test, found);
-  const message = `${scenario.name} still fails when replaying ${file}\n\n${description}\n${debug}`;
+  const run = similar === undefined ? file : `a run similar to ${file}`;
+  const message = `${scenario.name} still fails when replaying ${run}\n\n${description}\n${debug}`;
   const refusals = describeRefusals(replay.report.coverage);
   throw new SimulationError([message, ...refusals].join('\n\n'), (similar ?? replay.report).exception);
 }

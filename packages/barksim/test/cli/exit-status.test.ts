@@ -29,7 +29,7 @@ describe('exit status 0', () => {
     const replay = await barksim(['replay', file]);
     expect(replay.status).toBe(0);
     expect(replay.stdout.replaceAll(/\s+/g, ' ')).toMatch(
-      /^Not reproduced in [\d,]+ similar runs: counts ticks\. .* ran twice/,
+      /^Not reproduced in [\d,]+ similar runs: no violation of "counts ticks"\..*ran\stwice/s,
     );
   });
 

@@ -53,7 +53,7 @@ it.each([
 ])('with an unfixed saved failure, a campaign with %j exits with status %i', (result, status) => {
   const saved = [{ file: 'a.json' }, { file: 'similar.json', savedFile: 'b.json', failure: failureWith() }];
   const text = expect.stringMatching(
-    /replay similar\.json\n\nSaved failures: 1 of 2 not fixed\n.*  b\.json\n.* replay b\.json$/s,
+    /replay similar\.json\n\nSaved failures: 1 of 2 failed\n.*  a run similar to b\.json\n.* replay b\.json$/s,
   );
   expect(report(result, { saved })).toEqual({ status, text });
 });

@@ -26,7 +26,7 @@ it.each([
   ],
   [/^Inconclusive: .* decided: no budget\.$/, { outcome: 'inconclusive' }, { inconclusive: ['no budget'] }],
   [/^Nondeterministic: .* differ\.$/, { outcome: 'nondeterministic', isSameRun: false }, {}],
-  [/^Not reproduced in 22 similar runs: paid\.$/, { outcome: 'not-reproduced' }, {}],
+  [/^Not reproduced in 22 similar runs: no violation of "paid"\.$/, { outcome: 'not-reproduced' }, {}],
   [/^Accepted: paid still occurs/, { outcome: 'not-reproduced' }, { remarks: [{ title: 'sent' }, { title: 'paid' }] }],
   [/the replay started over with real servers\.$/, { hasDroppedRecordings: true }, {}],
   [/no longer occur: a, b, c\.$/, {}, { unmatchedInterventions: ['a', 'b', 'c'] }],
@@ -56,7 +56,7 @@ it.each([
 it('a failure still counts as reproduced if only a similar run hits it', () => {
   const report = { ...reportWith({ outcome: 'not-reproduced' }), other: { failure: saved, file: 'b.json' } };
   expect(describeReplay(terminal, report)).toMatch(
-    /replay b\.json\n\nReproduced: .* a variation of it \(seed 7\) still fails\.\nTo keep .* a\.json --renew$/,
+    /replay b\.json\n\nReproduced: .* a similar run \(seed 7\) fails the same check\.\nTo keep .* a\.json --renew$/,
   );
   expect(replayAsJson(report, 0)).toMatchObject({ outcome: 'reproduced', otherSeed: { seed: '7', file: 'b.json' } });
 });

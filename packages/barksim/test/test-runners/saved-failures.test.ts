@@ -1,5 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
+import { readFailureFile } from '@barksim/fuzzer';
 import type { Host, Scenario } from '@barksim/sim-core';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { filesIn, SLOW, workingDirectory, writeProject } from '../../../../testing/test-kit.ts';
@@ -173,9 +174,7 @@ export default defineScenario({
 
     const again = await barksim(['fuzz', 'dice', '--seeds', '1']);
     expect(again.status).toBe(1);
-    expect(again.stdout).toContain(
-      ` replay ${smallFile}\n\nSaved failures: 1 of 1 not fixed\n  no six  ${smallFile}\n`,
-    );
+    expect(again.stdout).toContain(` replay ${smallFile}\n\nSaved failures: 1 of 1 failed\n  no six  ${smallFile}\n`);
 
     fs.writeFileSync(file, PLAYER.replace('int(1, 6)', 'int(1, 5)'));
     const fixed = await barksim(['fuzz', 'dice', '--seeds', '1']);
@@ -253,16 +252,26 @@ export default defineScenario({
       const outdated = { status: 4, stdout: expect.stringContaining('another version of barksim') };
       for (const command of ['replay', 'shrink']) expect(await barksim([command, file])).toMatchObject(outdated);
       expect(await barksim(['fuzz', 'dice', ...FUZZ])).toMatchObject({ status: 0, stderr: outdated.stdout });
-      expect((await barksim(['replay', file, '--renew'])).status).toBe(4);
+      const refused = { status: 4, stdout: expect.stringContaining('Not renewed') };
+      expect(await barksim(['replay', file, '--renew'])).toMatchObject(refused);
       await barksim(['fuzz', 'dice', ...FUZZ], { env: { BARKSIM_RENEW: '1' } });
       expect((await barksim(['replay', file])).status).toBe(0);
     });
 
-    it('renews a file with a similar run that still fails', SLOW, async () => {
-      const file = path.resolve(workingDirectory(), await failAndChangeTo(PLAYER));
+    it.for(['replay', 'fuzz'])('%s adds a file if only a similar run fails', SLOW, async (command) => {
+      const otherBug = PLAYER.replace('int(1, 6)', 'int(7, 7)').replace('a six', 'a seven');
+      const file = path.resolve(workingDirectory(), await failAndChangeTo(otherBug));
       edit(file, (failure) => (failure.options.untilMicros = 1));
-      expect((await barksim(['replay', file, '--renew'])).stdout).toMatch(/a variation of it.*\nRenewed: /s);
-      expect((await barksim(['replay', file])).stdout).toContain('same event, same fingerprint');
+      const before = readFailureFile(file);
+      await barksim(command === 'replay' ? ['replay', file, '--renew'] : ['fuzz', 'dice', ...FUZZ]);
+      expect(readFailureFile(file)).toEqual(before);
+      expect(fs.readdirSync(path.dirname(file)).filter((name) => name.endsWith('.small.json'))).toHaveLength(2);
+    });
+
+    it('reports that another check fails instead', SLOW, async () => {
+      const file = await failAndChangeTo(PLAYER.replace('no six', 'under six'));
+      const different = { status: 1, stdout: expect.stringContaining('under six instead of no six') };
+      for (const command of ['replay', 'shrink']) expect(await barksim([command, file])).toMatchObject(different);
     });
 
     it('does not mistake a removed check for a fix', SLOW, async () => {

@@ -76,7 +76,7 @@ export function findingsOf(terminal: Terminal, report: CampaignReport): Campaign
 
 function recurrence(terminal: Terminal, { savedFile: file, failure }: SavedFailure): CampaignFinding[] {
   if (failure === undefined) return [];
-  return [findingOf(failure, `the failure in ${file} is not fixed`, replayLine(terminal, file))];
+  return [findingOf(failure, `replaying ${file} fails`, replayLine(terminal, file))];
 }
 
 function violation(terminal: Terminal, report: CampaignReport, failures: FailureGroup): CampaignFinding {

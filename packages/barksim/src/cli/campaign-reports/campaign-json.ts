@@ -18,7 +18,11 @@ export const jsonReporter: CampaignReporter = {
       commit: report.commit ?? null,
       verdict: verdictOf(result),
       seedsRun: result.seedsRun,
-      saved: saved.map(({ file, failure }) => ({ file, property: failure?.violation.property ?? null })),
+      saved: saved.map(({ file, failure, isOutdated }) => ({
+        file,
+        property: failure?.violation.property ?? null,
+        isOutdated,
+      })),
       failures: failures.map(({ seed, property, title, failure }) => ({
         seed,
         property,

@@ -166,12 +166,16 @@ function commandsForOthers(terminal: Terminal, report: CampaignReport): string {
 
 function savedFailures({ style }: Terminal, { saved }: CampaignReport): string {
   if (saved.length === 0) return '';
-  const rows = saved.flatMap(({ savedFile, failure }) =>
-    failure ? [[printable(titleOf(failure.violation)), savedFile]] : [],
+  const rows = saved.flatMap(({ savedFile, file, failure }) =>
+    failure
+      ? [[printable(titleOf(failure.violation)), file === savedFile ? file : `a run similar to ${savedFile}`]]
+      : [],
   );
   const title = style.strong('Saved failures');
-  if (rows.length === 0) return `${title}: ${saved.length} not reproduced`;
-  return `${title}: ${style.bad(`${rows.length} of ${saved.length} not fixed`)}\n${alignedRows(rows)}`;
+  const outdated = saved.filter(({ isOutdated }) => isOutdated).length;
+  const caveat = outdated === 0 ? '' : ` (${outdated} outdated)`;
+  if (rows.length === 0) return `${title}: ${saved.length} not reproduced${caveat}`;
+  return `${title}: ${style.bad(`${rows.length} of ${saved.length} failed`)}${caveat}\n${alignedRows(rows)}`;
 }
 
 function failureGroups(terminal: Terminal, report: CampaignReport): string[] {

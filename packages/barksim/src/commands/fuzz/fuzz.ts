@@ -280,7 +280,7 @@ async function replaySaved({ terminal, scenario, catalogUrl, failures, args }: F
       throw new DivergenceError(`two replays of ${file} differ. To see how: ${replayLine(terminal, file)}`);
     if (isOutdated) printError(terminal, printable(`barksim: ${describeOutdated(file)}`));
     const similarFile = similar && saveFailure(terminal, path.dirname(file), similar.failure);
-    saved.push({ savedFile: file, file: similarFile ?? file, failure: similar?.failure ?? replay.failure });
+    saved.push({ savedFile: file, file: similarFile ?? file, failure: similar?.failure ?? replay.failure, isOutdated });
   }
   return saved;
 }
@@ -360,7 +360,9 @@ async function explainFirstFailures(
 ): Promise<Pick<CampaignResult, 'failures'> & Pick<CampaignReport, 'smallFiles'>> {
   const failures = [...result.failures];
   const smallFiles = new Map<string, string>();
-  const known = saved.map(({ failure }) => failure && titleOf(failure.violation));
+  // If only a similar run fails, this may be another bug, which needs a file of its own.
+  const exact = saved.filter(({ file, savedFile }) => file === savedFile);
+  const known = exact.map(({ failure }) => failure && titleOf(failure.violation));
   let attempts = 0;
   for (const [first] of failuresByTitle(result)) {
     if (first.failure === undefined) continue;

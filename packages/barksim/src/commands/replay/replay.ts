@@ -3,9 +3,8 @@ import path from 'node:path';
 import { performance } from 'node:perf_hooks';
 import type { InferredOptionTypes } from 'yargs';
 import { payloadDescriberOf, replayWithBreak, targetOfFailure } from '@barksim/debugger';
-import { shrinkFailure, type ReplayOutcome } from '@barksim/fuzzer';
 import { asHarnessError, UsageError } from '@barksim/project';
-import { callFromEventLoop, replayOptions, titleOf } from '@barksim/sim-core';
+import { callFromEventLoop, replayOptions, type Failure, type Scenario } from '@barksim/sim-core';
 import { isCaptureFolder } from '../../cli/capture-folder.ts';
 import { defineCommand, refuseOptions } from '../../cli/command.ts';
 import { readFailure, readFailureToReplay, type FailureWithScenario } from '../../cli/failure-file.ts';
@@ -20,19 +19,20 @@ import {
   SEED_TIME_OPTION,
   TRACE_OPTION,
 } from '../../cli/shared-options.ts';
-import { EXIT, type ExitStatus } from '../../exit-status.ts';
+import { EXIT, REPLAY_STATUS, type ExitStatus } from '../../exit-status.ts';
 import { asInteger, parseValue } from '../../input/option-values.ts';
 import { describeDivergence } from '../../output/divergence-text.ts';
 import { Narration } from '../../output/narration.ts';
-import { checkOutDirectory, saveFailure, warnOfCredentials } from '../../output/out-directory.ts';
-import { createShrinkProgress, withProgress, withRunProgress } from '../../output/progress.ts';
-import { describeReplay, outcomeOf, replayAsJson } from '../../output/replay-text.ts';
+import { checkOutDirectory, saveFailure } from '../../output/out-directory.ts';
+import { withRunProgress } from '../../output/progress.ts';
+import { describeReplay, outcomeOf, replayAsJson, type ReplayReport } from '../../output/replay-text.ts';
 import { print, printError, printJson, type Terminal } from '../../output/terminal.ts';
 import { TraceFile } from '../../output/trace-file.ts';
-import { currentCommit, withCommit } from '../../project/commit.ts';
-import { replayAndSearch, type Limiter, type SearchedReplay } from '../../runs/replay-and-search.ts';
+import { currentCommit } from '../../project/commit.ts';
+import { replayAndSearch, type Limiter } from '../../runs/replay-and-search.ts';
 import { renewFile } from '../../runs/replay-saved-file.ts';
 import { addStory } from '../../runs/runs.ts';
+import { shrinkAndSave } from '../shrink.ts';
 import { replayCapture } from './replay-capture.ts';
 
 const OPTIONS = {
@@ -46,7 +46,7 @@ const OPTIONS = {
   renew: {
     type: 'boolean',
     conflicts: ['out'],
-    describe: 'If the saved run or a similar one still fails, save that run in the file',
+    describe: 'If the bug reproduces, mark the file as current and keep any new run too',
   },
   trace: TRACE_OPTION,
   notes: NOTES_OPTION,
@@ -89,16 +89,6 @@ export const replayCommand = defineCommand({
   },
 });
 
-const STATUS: Readonly<Record<ReplayOutcome, ExitStatus>> = {
-  reproduced: EXIT.violation,
-  different: EXIT.violation,
-  'not-reproduced': EXIT.pass,
-  outdated: EXIT.inconclusive,
-  unchecked: EXIT.usage,
-  inconclusive: EXIT.inconclusive,
-  nondeterministic: EXIT.harness,
-};
-
 async function replay(terminal: Terminal, read: FailureWithScenario, args: ReplayArguments): Promise<ExitStatus> {
   const { scenario, failure, catalogUrl } = read;
   const { file } = args;
@@ -118,11 +108,9 @@ async function replay(terminal: Terminal, read: FailureWithScenario, args: Repla
     .catch(asHarnessError(`cannot replay ${file}`, { scenario: failure.scenario, seed, outcome: 'error' }))
     .finally(() => narration?.print(terminal, saved));
   const { replay: replayed, similar, similarCount } = searched;
-  const isRenewed = args.renew === true && (await renew(terminal, file, read, searched));
-  const other = similar && {
-    failure: similar.failure,
-    file: isRenewed ? file : saveFailure(terminal, args.out ?? path.dirname(file), similar.failure),
-  };
+  const other = similar && (await saveSimilar(terminal, scenario, similar.failure, args));
+  const isRenewed = args.renew === true ? outcomeOf({ replay: replayed, other }) === 'reproduced' : undefined;
+  if (isRenewed === true) renewFile(file);
   const report = { saved: failure, file, replay: replayed, commit: currentCommit(), other, similarCount, isRenewed };
   if (args.json === true) printJson(terminal, replayAsJson(report, Math.round(performance.now() - startedAt)));
   else
@@ -131,27 +119,23 @@ async function replay(terminal: Terminal, read: FailureWithScenario, args: Repla
       describeReplay({ ...terminal, events: args.events, describe: payloadDescriberOf(scenario, failure) }, report),
     );
   if (replayed.divergence !== undefined) printError(terminal, describeDivergence(terminal, replayed.divergence));
-  const status = STATUS[outcomeOf(report)];
+  const status = REPLAY_STATUS[outcomeOf(report)];
   return trace?.report(terminal, status) ?? status;
 }
 
-/** Stores a run that reproduces the failure in its file. Returns false if there is none. A shrunk file stays small. */
-async function renew(
+/** Saves a similar run in a file of its own. `--renew` also shrinks it, which makes it a regression test. */
+async function saveSimilar(
   terminal: Terminal,
-  file: string,
-  { scenario, failure: saved }: FailureWithScenario,
-  { replay: replayed, similar }: SearchedReplay,
-): Promise<boolean> {
-  const found = replayed.outcome === 'reproduced' ? replayed.failure : similar?.failure;
-  if (found === undefined || titleOf(found.violation) !== titleOf(saved.violation)) return false;
-  const needsShrinking = similar !== undefined && saved.foundIn !== undefined;
-  const small = needsShrinking
-    ? await withProgress(createShrinkProgress(terminal), (onProgress) => shrinkFailure(scenario, found, { onProgress }))
-    : undefined;
-  const renewed = withCommit(small === undefined ? found : await addStory(scenario, small));
-  renewFile(file, renewed);
-  warnOfCredentials(terminal, renewed, file);
-  return true;
+  scenario: Scenario,
+  failure: Failure,
+  args: ReplayArguments,
+): Promise<ReplayReport['other']> {
+  const file = saveFailure(terminal, args.out ?? path.dirname(args.file), failure);
+  if (args.renew !== true || file === undefined) return { failure, file };
+  const explain = (small: Failure): Promise<Failure> => addStory(scenario, small);
+  const options = { original: file, explain, seedLimitMillis: args['seed-time'] };
+  const shrunk = await shrinkAndSave(terminal, scenario, failure, options);
+  return shrunk?.smallFile === undefined ? { failure, file } : { failure: shrunk.failure, file: shrunk.smallFile };
 }
 
 /** Replays a failure under the Node.js inspector. `typed` is the value of `--inspect-brk`, which may be empty. */

@@ -73,7 +73,9 @@ describe('shrink', () => {
     const ended = await barksim(['shrink', 'fixed.json', ...LIMIT]);
     expect(ended).toMatchObject({
       status: 0,
-      stdout: expect.stringContaining(`Not reproduced in the saved run: ${failure.violation.property}.`),
+      stdout: expect.stringContaining(
+        `Not reproduced in the saved run: no violation of "${failure.violation.property}".`,
+      ),
     });
   });
 });
