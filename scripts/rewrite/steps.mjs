@@ -12,7 +12,7 @@
  * @property {string[]} [after] the steps whose files it reads
  */
 
-const VITEST = 'node node_modules/vitest/vitest.mjs run --update=all --maxWorkers=1 --testTimeout=0';
+const VITEST = 'node node_modules/vitest/vitest.mjs run --update=all --testTimeout=0';
 const STORIES = 'node packages/benchmarks/dist/stories/main.js --write 2>"$PROBLEMS"';
 
 /** @param {string[]} files relative to `packages/` */

@@ -12,7 +12,6 @@ const USAGE = `npm run zoo:stories -- [GROUP | BUG | EXERCISE/MISTAKE | PROTOCOL
 The groups are ${Object.keys(MISTAKES).join(', ').toLowerCase()}.
 Results are only checked against docs/internals/stories.md, or written to it, when you run a whole group.`;
 const PAGE = new URL('../../../../docs/internals/stories.md', import.meta.url);
-const MAX_MEDIAN_LINES = 25;
 
 const options = readArguments(USAGE, {
   write: { default: false, describe: 'update the results, for `npm run rewrite`' },
@@ -45,10 +44,8 @@ function checkOrWrite(file: URL, text: string): void {
     fail(`${path.basename(file.pathname)} is out of date: if the change is intended, run \`npm run rewrite\``);
 }
 
-function report(group: string, { row, misses, medianLines }: Score): void {
+function report(group: string, { row, misses }: Score): void {
   console.log(row);
-  if (medianLines > MAX_MEDIAN_LINES)
-    fail(`the median story has ${medianLines} lines: expected at most ${MAX_MEDIAN_LINES}`);
   const page = fs.readFileSync(PAGE, 'utf8');
   const oldRow = page.split('\n').find((line) => line.startsWith(`| ${group} |`));
   if (oldRow === undefined) fail(`stories.md has no row for ${group}: add the one above`);

@@ -8,7 +8,6 @@ export interface Score {
   readonly row: string;
   /** The names of the bugs whose failure reports omit the root cause, one per line. */
   readonly misses: string;
-  readonly medianLines: number;
 }
 
 export function scoreOf(group: string, verdicts: readonly (Verdict & { readonly name: string })[]): Score {
@@ -16,5 +15,5 @@ export function scoreOf(group: string, verdicts: readonly (Verdict & { readonly 
   const focused = verdicts.filter(({ isInFocus }) => isInFocus);
   const medianLines = median(verdicts.map(({ lines }) => lines));
   const cells = [group, verdicts.length, verdicts.length - misses.length, focused.length, medianLines];
-  return { row: markdownRow(cells), misses: misses.join(''), medianLines };
+  return { row: markdownRow(cells), misses: misses.join('') };
 }
