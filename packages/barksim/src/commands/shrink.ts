@@ -3,16 +3,14 @@ import path from 'node:path';
 import { describeFailure, printable } from '@barksim/debugger';
 import {
   adaptFailure,
-  readFailureFile,
   replaceFailureFile,
   shrinkFailure,
-  shrunkFileOf,
   writeShrunkFailure,
   type ShrinkOptions,
   type WorkerPool,
 } from '@barksim/fuzzer';
 import { asHarnessError } from '@barksim/project';
-import { countFaults, replayOptions, titleOf, type Failure, type Scenario } from '@barksim/sim-core';
+import { countFaults, type Failure, type Scenario } from '@barksim/sim-core';
 import { defineCommand } from '../cli/command.ts';
 import { readFailure } from '../cli/failure-file.ts';
 import { untilInterrupted } from '../cli/interruption.ts';
@@ -26,7 +24,7 @@ import { createShrinkProgress, withProgress, withRunProgress } from '../output/p
 import { describeUnshrinkable } from '../output/replay-text.ts';
 import { print, printJson, type Terminal } from '../output/terminal.ts';
 import { withCommit } from '../project/commit.ts';
-import { addStory, replayFailure, runSeed } from '../runs/runs.ts';
+import { addStory, replayFailure } from '../runs/runs.ts';
 
 export const shrinkCommand = defineCommand({
   positionals: FILE_ARGUMENT,
@@ -101,10 +99,7 @@ export async function shrinkAndSave(
     shrinkFailure(scenario, adaptFailure(scenario, failure), { ...options, onProgress }, pool),
   );
   if (small === undefined) return undefined;
-  const earlier = await findEarlier(scenario, shrunkFileOf(original), small).catch(() => undefined);
-  let smallFile = earlier && shrunkFileOf(original);
-  if (earlier !== undefined && options.signal?.aborted === true && isSmaller(earlier, small))
-    return { failure: earlier, smallFile };
+  let smallFile: string | undefined;
   const save = (shrunk: Failure): boolean =>
     writeOrWarn(terminal, `a file next to ${original}`, () => {
       if (smallFile === undefined) smallFile = writeShrunkFailure(original, withCommit(shrunk));
@@ -114,21 +109,5 @@ export async function shrinkAndSave(
   const isSaved = save(small);
   const explained = await withRunProgress(terminal, 'finding the cause', () => explain(small));
   if (isSaved) save(explained);
-  return { failure: explained, smallFile: isSaved ? smallFile : undefined };
-}
-
-/**
- * Returns the failure in `file` if it was shrunk from the same run and still reproduces exactly. Only such a file may
- * be replaced, because any other may be the regression test for a different bug.
- */
-async function findEarlier(scenario: Scenario, file: string, small: Failure): Promise<Failure | undefined> {
-  const saved = readFailureFile(file);
-  const hasSameOrigin = saved.foundIn?.events === small.foundIn?.events;
-  if (!hasSameOrigin || titleOf(saved.violation) !== titleOf(small.violation)) return undefined;
-  const { verdict, fingerprint } = await runSeed(scenario, saved.seed, replayOptions(adaptFailure(scenario, saved)));
-  return verdict === 'violation' && fingerprint === saved.fingerprint ? saved : undefined;
-}
-
-function isSmaller(one: Failure, other: Failure): boolean {
-  return countFaults(one.plan) < countFaults(other.plan) || one.violation.eventIndex <= other.violation.eventIndex;
+  return { failure: explained, smallFile };
 }

@@ -10,7 +10,9 @@ import type { Terminal } from './terminal.ts';
 export interface SavedFailure {
   /** The path of the failure file in the project's failures directory. */
   readonly savedFile: string;
-  /** The file to replay. If the saved run now passes but a variation of it fails, this is the variation's file. */
+  /** Whether the saved run passes, and only a similar one fails. */
+  readonly isSimilar: boolean;
+  /** The file to replay, which is the similar run's if it has one. */
   readonly file: string;
   /** Undefined if the failure no longer occurs. */
   readonly failure: Failure | undefined;

@@ -1,7 +1,7 @@
 /** Describes the replay of a failure, as text and as JSON. */
 import { describeFailure, printable, storyInLines, wrapped, type ReportOptions } from '@barksim/debugger';
 import type { Replay, ReplayOutcome } from '@barksim/fuzzer';
-import { counted, coversTitle, ENGINE_VERSION, grouped, titleOf, type Commit, type Failure } from '@barksim/sim-core';
+import { counted, coversTitle, grouped, titleOf, type Commit, type Failure } from '@barksim/sim-core';
 import { replayLine } from './command-lines.ts';
 import { checkoutLine, describeCommit } from './commit-text.ts';
 import type { Terminal } from './terminal.ts';
@@ -20,7 +20,7 @@ export interface ReplayReport {
   readonly isRenewed: boolean | undefined;
 }
 
-export function outcomeOf({ replay, other }: Pick<ReplayReport, 'replay' | 'other'>): ReplayOutcome {
+export function outcomeOf({ replay, other }: ReplayReport): ReplayOutcome {
   return other === undefined ? replay.outcome : 'reproduced';
 }
 
@@ -67,18 +67,18 @@ const OTHER_VERSION = 'saved by another version of barksim';
 function describeRenewal(terminal: Terminal, report: ReplayReport): string[] {
   const { isRenewed, other } = report;
   const command = `${replayLine(terminal, report.file)} --renew`;
-  if (isRenewed === false) return ['Not renewed. Undo your fix and try again, or fuzz to get a new file.'];
   if (isRenewed === true) {
-    const added = other?.file === undefined ? [] : [`Commit the similar run too: ${printable(other.file)}`];
+    const added = other?.file === undefined ? [] : [`If this is the same bug, also commit ${printable(other.file)}`];
     return ['Renewed: the file is marked as current.', ...added];
   }
-  if (other !== undefined) return [`To keep this run as a regression test too: ${command}`];
-  if (outcomeOf(report) !== 'outdated') return [];
+  if (isRenewed === undefined && other !== undefined) return [`To keep this run as a regression test too: ${command}`];
+  const refusal = isRenewed === false ? ['Not renewed.'] : [];
+  if (outcomeOf(report) !== 'outdated') return refusal;
   const advice =
     `Outdated: the file was ${OTHER_VERSION}, so its run may now miss the bug. Renew it with your fix undone ` +
     'for a moment. If nothing fails even then, fuzz to get a new file. To accept this one as it is, run `fuzz` or ' +
     'your tests with BARKSIM_RENEW=1.';
-  return [wrapped(advice, terminal.width), `Renew: ${command}`];
+  return [...refusal, wrapped(advice, terminal.width), `Renew: ${command}`];
 }
 
 /** The warning that `fuzz` and tests print about a passing file from another engine version. */
@@ -104,7 +104,8 @@ function describeUnmatched({ report: { unmatchedInterventions: names } }: Replay
   return ` Some of the saved faults target events that no longer occur: ${names.slice(0, 3).join(', ')}${more}.`;
 }
 
-function verdictOf({ saved, replay, other, similarCount }: ReplayReport): string {
+function verdictOf(result: Pick<ReplayReport, 'saved' | 'replay' | 'other' | 'similarCount'>): string {
+  const { saved, replay, other, similarCount } = result;
   const property = titleOf(saved.violation);
   const { eventIndex } = saved.violation;
   const { outcome, report, isSameRun } = replay;
@@ -120,7 +121,7 @@ function verdictOf({ saved, replay, other, similarCount }: ReplayReport): string
         : 'Reproduced: the same property fails at the same event, but the run has changed.';
     }
     case 'different':
-      return describeDifferent(saved, replay);
+      return `A different property fails: ${titleOf(found!)} instead of ${property}.`;
     case 'unchecked':
       return describeUnchecked(saved);
     case 'inconclusive': {
@@ -134,27 +135,24 @@ function verdictOf({ saved, replay, other, similarCount }: ReplayReport): string
       if (report.remarks.some(({ title }) => coversTitle(title, property)))
         return `Accepted: ${property} still occurs, but this scenario accepts it or only warns about it.`;
       if (saved.plan.sharedSeed !== undefined) return describePass(saved, 'against new serial runs');
-      return describePass(saved, `in ${counted(similarCount, 'similar run')}`);
+      return describePass(
+        saved,
+        similarCount === 0 ? 'in the saved run' : `in ${counted(similarCount, 'similar run')}`,
+      );
   }
 }
 
 /** Explains that `shrink` has nothing to do, because the saved violation doesn't occur. */
-export function describeUnshrinkable(terminal: Terminal, file: string, failure: Failure, replay: Replay): string {
-  if (replay.outcome === 'unchecked') return describeUnchecked(failure);
-  if (replay.outcome === 'different')
-    return `${describeDifferent(failure, replay)} To see it: ${replayLine(terminal, file)}`;
-  const version = failure.engine === ENGINE_VERSION ? '' : ` The file was ${OTHER_VERSION}.`;
-  return `${describePass(failure, 'in the saved run')}${version} To try similar runs: ${replayLine(terminal, file)}`;
+export function describeUnshrinkable(terminal: Terminal, file: string, saved: Failure, replay: Replay): string {
+  const verdict = verdictOf({ saved, replay, other: undefined, similarCount: 0 });
+  const version = replay.outcome === 'outdated' ? ` The file was ${OTHER_VERSION}.` : '';
+  return `${verdict}${version} To find out more: ${replayLine(terminal, file)}`;
 }
 
 function describePass({ violation, isCheckListed }: Failure, where: string): string {
   const doubt =
     isCheckListed === true ? '' : ' Make sure that the assertion or observer() check that reported it still exists.';
   return `Not reproduced ${where}: no violation of "${titleOf(violation)}".${doubt}`;
-}
-
-function describeDifferent({ violation }: Failure, { report }: Replay): string {
-  return `A different property fails: ${titleOf(report.violations[0]!)} instead of ${titleOf(violation)}.`;
 }
 
 function describeUnchecked({ violation }: Failure): string {

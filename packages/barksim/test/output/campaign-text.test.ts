@@ -51,7 +51,10 @@ it.each([
   [{ undecided: UNDECIDED }, 1],
   [{ broken: BROKEN }, 3],
 ])('with an unfixed saved failure, a campaign with %j exits with status %i', (result, status) => {
-  const saved = [{ file: 'a.json' }, { file: 'similar.json', savedFile: 'b.json', failure: failureWith() }];
+  const saved = [
+    { file: 'a.json' },
+    { file: 'similar.json', savedFile: 'b.json', isSimilar: true, failure: failureWith() },
+  ];
   const text = expect.stringMatching(
     /replay similar\.json\n\nSaved failures: 1 of 2 failed\n.*  a run similar to b\.json\n.* replay b\.json$/s,
   );

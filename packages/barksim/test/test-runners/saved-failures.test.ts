@@ -268,6 +268,14 @@ export default defineScenario({
       expect(fs.readdirSync(path.dirname(file)).filter((name) => name.endsWith('.small.json'))).toHaveLength(2);
     });
 
+    it('only changes the engine version when it renews a file', SLOW, async () => {
+      const file = path.resolve(workingDirectory(), await failAndChangeTo(PLAYER.replace('a six', 'another bug')));
+      const before = readFailureFile(file);
+      edit(file, (failure) => delete failure.engine);
+      expect((await barksim(['replay', file, '--renew'])).stdout).toContain('Renewed');
+      expect(readFailureFile(file)).toEqual(before);
+    });
+
     it('reports that another check fails instead', SLOW, async () => {
       const file = await failAndChangeTo(PLAYER.replace('no six', 'under six'));
       const different = { status: 1, stdout: expect.stringContaining('under six instead of no six') };

@@ -166,10 +166,8 @@ function commandsForOthers(terminal: Terminal, report: CampaignReport): string {
 
 function savedFailures({ style }: Terminal, { saved }: CampaignReport): string {
   if (saved.length === 0) return '';
-  const rows = saved.flatMap(({ savedFile, file, failure }) =>
-    failure
-      ? [[printable(titleOf(failure.violation)), file === savedFile ? file : `a run similar to ${savedFile}`]]
-      : [],
+  const rows = saved.flatMap(({ savedFile, isSimilar, failure }) =>
+    failure ? [[printable(titleOf(failure.violation)), isSimilar ? `a run similar to ${savedFile}` : savedFile]] : [],
   );
   const title = style.strong('Saved failures');
   const outdated = saved.filter(({ isOutdated }) => isOutdated).length;

@@ -280,7 +280,8 @@ async function replaySaved({ terminal, scenario, catalogUrl, failures, args }: F
       throw new DivergenceError(`two replays of ${file} differ. To see how: ${replayLine(terminal, file)}`);
     if (isOutdated) printError(terminal, printable(`barksim: ${describeOutdated(file)}`));
     const similarFile = similar && saveFailure(terminal, path.dirname(file), similar.failure);
-    saved.push({ savedFile: file, file: similarFile ?? file, failure: similar?.failure ?? replay.failure, isOutdated });
+    const failure = similar?.failure ?? replay.failure;
+    saved.push({ savedFile: file, file: similarFile ?? file, failure, isSimilar: similar !== undefined, isOutdated });
   }
   return saved;
 }
@@ -361,7 +362,7 @@ async function explainFirstFailures(
   const failures = [...result.failures];
   const smallFiles = new Map<string, string>();
   // If only a similar run fails, this may be another bug, which needs a file of its own.
-  const exact = saved.filter(({ file, savedFile }) => file === savedFile);
+  const exact = saved.filter(({ isSimilar }) => !isSimilar);
   const known = exact.map(({ failure }) => failure && titleOf(failure.violation));
   let attempts = 0;
   for (const [first] of failuresByTitle(result)) {

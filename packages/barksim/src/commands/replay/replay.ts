@@ -3,6 +3,7 @@ import path from 'node:path';
 import { performance } from 'node:perf_hooks';
 import type { InferredOptionTypes } from 'yargs';
 import { payloadDescriberOf, replayWithBreak, targetOfFailure } from '@barksim/debugger';
+import { SHRUNK_ENDING } from '@barksim/fuzzer';
 import { asHarnessError, UsageError } from '@barksim/project';
 import { callFromEventLoop, replayOptions, type Failure, type Scenario } from '@barksim/sim-core';
 import { isCaptureFolder } from '../../cli/capture-folder.ts';
@@ -109,7 +110,8 @@ async function replay(terminal: Terminal, read: FailureWithScenario, args: Repla
     .finally(() => narration?.print(terminal, saved));
   const { replay: replayed, similar, similarCount } = searched;
   const other = similar && (await saveSimilar(terminal, scenario, similar.failure, args));
-  const isRenewed = args.renew === true ? outcomeOf({ replay: replayed, other }) === 'reproduced' : undefined;
+  const hasRegressionTest = replayed.outcome === 'reproduced' || other?.file?.endsWith(SHRUNK_ENDING) === true;
+  const isRenewed = args.renew === true ? hasRegressionTest : undefined;
   if (isRenewed === true) renewFile(file);
   const report = { saved: failure, file, replay: replayed, commit: currentCommit(), other, similarCount, isRenewed };
   if (args.json === true) printJson(terminal, replayAsJson(report, Math.round(performance.now() - startedAt)));
@@ -134,7 +136,9 @@ async function saveSimilar(
   if (args.renew !== true || file === undefined) return { failure, file };
   const explain = (small: Failure): Promise<Failure> => addStory(scenario, small);
   const options = { original: file, explain, seedLimitMillis: args['seed-time'] };
-  const shrunk = await shrinkAndSave(terminal, scenario, failure, options);
+  const shrunk = await shrinkAndSave(terminal, scenario, failure, options).catch(
+    asHarnessError(`cannot shrink ${file}`),
+  );
   return shrunk?.smallFile === undefined ? { failure, file } : { failure: shrunk.failure, file: shrunk.smallFile };
 }
 

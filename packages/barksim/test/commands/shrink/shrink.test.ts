@@ -6,7 +6,6 @@ import { findScenario } from '@barksim/scenarios';
 import { runSeed } from '@barksim/sim-core';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { filesIn, searchSeeds, SLOW, workingDirectory } from '../../../../../testing/test-kit.ts';
-import { shrinkAndSave } from '../../../src/commands/shrink.ts';
 import { shrinkFurtherLines } from '../../../src/output/command-lines.ts';
 import { createTerminal } from '../../../src/output/terminal.ts';
 import { barksim, LIBRARY, parsed } from '../../support/run-barksim.ts';
@@ -39,14 +38,13 @@ describe('shrink', () => {
     expect(replayed).toMatchObject({ outcome: 'reproduced', events: shrunk.events });
   });
 
-  it("keeps an earlier command's smaller run when interrupted", SLOW, async () => {
+  it('never replaces an earlier result with another run', SLOW, async () => {
     const file = await saveLongFailure();
-    const earlier = parsed(await barksim(['shrink', file, ...LIMIT, '--json']));
-    const original = path.resolve(workingDirectory(), file);
-    const terminal = createTerminal(process, {}, 'barksim');
-    const options = { original, signal: AbortSignal.abort(), explain: () => expect.unreachable('a new story') };
-    const kept = await shrinkAndSave(terminal, findScenario('raft/swarm')!, readFailureFile(original), options);
-    expect(kept!.failure.events).toBe(earlier.events);
+    const earlier = parsed(await barksim(['shrink', file, '--max-events', '50000', '--json'])).file;
+    const before = readProjectFile(earlier);
+    const later = parsed(await barksim(['shrink', file, '--max-events', '1', '--json'])).file;
+    expect(later).toBe(file.replace('.json', '.2.small.json'));
+    expect(readProjectFile(earlier)).toBe(before);
   });
 
   it('says that it was interrupted and how to continue', async () => {
