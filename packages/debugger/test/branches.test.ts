@@ -80,9 +80,10 @@ describe('a branch', () => {
   it('can use different random numbers after an event', () => {
     const build: Scenario['build'] = (plan) => ({ ...scenario.build(plan), network: { defaults: QUIET_LINK } });
     const withRandomDelays = new Timeline({ ...scenario, build }, '7');
-    const branch = runBranch(withRandomDelays, { action: 'reseed', event: rumor, seed: 'other' });
-    expect(branch.firstDifference).toBeGreaterThan(rumor);
-    expect(branch.firstDifference).toBeLessThan(rumor + 20);
+    const event = withRandomDelays.findNext(200, ({ kind }) => kind === 'timer')! - 1;
+    const branch = runBranch(withRandomDelays, { action: 'reseed', event, seed: 'other' });
+    expect(branch.firstDifference).toBeGreaterThan(event);
+    expect(branch.firstDifference).toBeLessThan(event + 20);
   });
 
   it('can be reproduced from its plan', () => {

@@ -65,6 +65,14 @@ describe('the screen', () => {
     expect(lines).toContainEqual(expect.stringMatching(/^ {2}step \[n\] \(s\) +go forward/));
   });
 
+  it('returns to the story from an event outside it', async () => {
+    const terminal = new EmulatedTerminal([failing], 80, 24);
+    await terminal.press(':', 'goto 107', 'enter');
+    expect((await terminal.lines())[0]).toContain('all events, event 107');
+    await terminal.press('tab');
+    expect((await terminal.lines())[0]).toContain('story, event 106');
+  });
+
   it('shows the event that a command moves to', async () => {
     const terminal = new EmulatedTerminal([failing], 80, 24);
     await terminal.press(':', 'goto 33', 'enter');
