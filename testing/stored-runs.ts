@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url';
 import type { TestContext } from 'vitest';
 import { isUpdatingSnapshots } from './test-kit.ts';
 
-/** What a stored run has to show, and where to look for another one. */
+/** A stored run's purpose, and the search for its replacement. */
 export interface Claim<Run> {
   isShownBy(run: Run): boolean | Promise<boolean>;
   /** Yields a bounded number of runs to try. The first one that shows the claim is stored. */

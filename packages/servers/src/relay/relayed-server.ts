@@ -19,6 +19,6 @@ export interface RelayedServer {
   readonly link: ServerLink;
   readonly protocol: Protocol;
   readonly moments: MomentLog;
-  /** What the simulated process has to do in response to the current input. */
+  /** The actions that the simulated process must take in response to the current input. */
   readonly actions: RelayAction[];
 }

@@ -1,4 +1,4 @@
-/** What a run has to report so far: what it found, what it tested, and which values its reports must mask. */
+/** A run's results so far: what it found, what it tested, and which values its reports must mask. */
 import type { Reporter } from '../properties/observer.ts';
 import { Tally } from '../properties/tested.ts';
 import { Secrets, type CreateMask } from '../trace/secrets.ts';
