@@ -49,20 +49,19 @@ describe('once faults have stopped', () => {
     expect(cluster.violations[0]!.seen).toMatch(/rejected entries 51 times in a row/);
   });
 
-  it(`${names.NO_LIVELOCK}: a follower may reject entries as long as it accepts new snapshot chunks`, () => {
-    for (const [newBytes, found] of [
-      [3, undefined],
-      [0, names.NO_LIVELOCK],
-    ] as const) {
-      const cluster = quiet();
-      for (let count = 0; count < 60; count += 1) {
-        cluster.nowMicros += 10;
-        cluster.send(3, 0, refusal);
-        const offset = count * newBytes;
-        cluster.send(3, 0, { type: 'snapshot-chunk-reply', term: 1, offset, nextOffset: offset + 3 });
-      }
-      expect(cluster.properties[0]).toBe(found);
+  it.each<[string, (count: number) => number, string | undefined]>([
+    ['advances', (count) => 3 * count, undefined],
+    ['is stuck', () => 0, names.NO_LIVELOCK],
+    ['keeps starting over', (count) => 3 * (count % 2), names.NO_LIVELOCK],
+  ])(`${names.NO_LIVELOCK}: a follower rejects entries while its snapshot transfer %s`, (_how, offsetAt, found) => {
+    const cluster = quiet();
+    for (let count = 0; count < 60; count += 1) {
+      cluster.nowMicros += 10;
+      cluster.send(3, 0, refusal);
+      const offset = offsetAt(count);
+      cluster.send(3, 0, { type: 'snapshot-chunk-reply', term: 1, offset, nextOffset: offset + 3 });
     }
+    expect(cluster.properties[0]).toBe(found);
   });
 
   it.each<[string, (sent: number) => number, boolean]>([

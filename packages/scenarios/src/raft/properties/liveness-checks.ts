@@ -21,6 +21,12 @@ export interface Repetition {
   sinceMicros: Micros;
 }
 
+/** The most that a follower has had of a snapshot from the leader of `term`. */
+export interface SnapshotProgress {
+  term: number;
+  offset: number;
+}
+
 /** Counts a message toward `LIVELOCK_REPETITIONS`. Must only be called once faults have stopped. */
 export function checkNoLivelock(run: RaftRun, from: NodeId, to: NodeId, message: RaftMessage): void {
   switch (message.type) {
@@ -35,10 +41,10 @@ export function checkNoLivelock(run: RaftRun, from: NodeId, to: NodeId, message:
       onRepeated(run, run.memory.snapshots[to]!, to, 'received a snapshot');
       break;
     case 'snapshot-chunk-reply':
-      if (message.nextOffset > run.memory.snapshotOffsets[from]!) onAccepted(run, from);
-      run.memory.snapshotOffsets[from] = message.nextOffset;
+      onChunkReply(run, from, message.term, message.nextOffset);
       break;
     case 'snapshot-reply':
+      run.memory.snapshotProgress[from]!.offset = 0;
       if (message.matchIndex > 0) onAccepted(run, from);
       break;
     default:
@@ -48,6 +54,15 @@ export function checkNoLivelock(run: RaftRun, from: NodeId, to: NodeId, message:
 function onAccepted({ memory }: RaftRun, node: NodeId): void {
   memory.rejections[node]!.count = 0;
   memory.snapshots[node]!.count = 0;
+}
+
+/** Counts only new bytes as progress, because one leader's transfer could otherwise start over forever. */
+function onChunkReply(run: RaftRun, node: NodeId, term: number, offset: number): void {
+  const progress = run.memory.snapshotProgress[node]!;
+  if (offset <= (term === progress.term ? progress.offset : 0)) return;
+  progress.term = term;
+  progress.offset = offset;
+  onAccepted(run, node);
 }
 
 /** Counts a follower's rejection of AppendEntries, unless the follower and leader are in different terms. */

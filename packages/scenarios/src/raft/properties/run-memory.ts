@@ -7,7 +7,7 @@ import type { Campaign } from './elections/campaign-checks.ts';
 import type { QuorumContact } from './elections/quorum-contact-checks.ts';
 import { NO_REPLY_DUE } from './elections/term-checks.ts';
 import type { ExtensionOptions } from './extension-observer.ts';
-import type { Repetition } from './liveness-checks.ts';
+import type { Repetition, SnapshotProgress } from './liveness-checks.ts';
 import type { CatchUp } from './log/append-entries-checks.ts';
 import type { HeartbeatInterval } from './log/leader-duty-checks.ts';
 import type { NodeMembership } from './membership/membership-checks.ts';
@@ -70,8 +70,7 @@ export function newRunMemory({ clusterSize, spareCount, sessions }: ExtensionOpt
     /** The AppendEntries that each node has rejected and the snapshots it was sent, since it last accepted either. */
     rejections: perNode<Repetition>(() => ({ count: 0, sinceMicros: 0 })),
     snapshots: perNode<Repetition>(() => ({ count: 0, sinceMicros: 0 })),
-    /** How much of a snapshot each node had, according to its latest reply to a chunk. */
-    snapshotOffsets: perNode(() => 0),
+    snapshotProgress: perNode<SnapshotProgress>(() => ({ term: 0, offset: 0 })),
     catchUps: perNode<CatchUp>(() => ({ term: 0, fromIndex: 0, messages: 0 })),
     /** The term of the leader that is expected to stay in power, or -1. */
     stableTerm: -1,
