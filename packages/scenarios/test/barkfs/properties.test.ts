@@ -279,35 +279,75 @@ describe('the BarkFS properties catch', () => {
 });
 
 describe('harm in BarkFS', () => {
-  type Case = readonly [claim: string, bug: string, property: string];
+  const create = perform({ f: 'create', path: '/a' });
+  const write = perform({ f: 'write', path: '/a', offset: 0, data: 'x' });
 
-  const harmless: readonly Case[] = [
-    ['data missing from one replica is not lost', 'V2', REDUNDANCY],
-    ['data missing from every usable replica may still have a copy', 'V7', REDUNDANCY],
-    ['leases for different versions may overlap', 'P2', UNIQUE_PRIMARY],
-    ['masters that all make the same mistake agree', 'G4', METADATA_FOLLOWS_LOG],
-  ];
-  it.for(sampled(harmless, 1))('%s', async ([claim, bug, rule], context) => {
-    function isShownBy(seed: string): boolean {
-      const { verdict, brokenRules } = runSeed(barkfsSwarm, seed, { bug, onlyHarm: true });
-      return verdict === 'pass' && brokenRules.some((broken) => broken.rule === rule);
-    }
-    await seeds.replay(context, claim, { isShownBy, candidates });
-  });
-
-  const deletingAll: ProgramChanges = {
+  /** After five seconds, the master deletes the first chunk's replicas from every server except the `spared` ones. */
+  const deleting = (...spared: number[]): ProgramChanges => ({
     wrapMaster: (master) => ({
       ...master,
       onTimer(state, timer, host) {
         master.onTimer(state, timer, host);
-        if (timer.type !== 'tick' || host.clock.monotonic() < 2 * SECOND) return;
+        if (timer.type !== 'tick' || host.clock.monotonic() < 5 * SECOND) return;
         for (const { server, version } of state.leading!.coordination.get(1)!.replicas) {
           const { session } = state.leading!.servers.get(server)!;
+          if (spared.includes(server)) continue;
           host.send(server, { type: 'delete-replica', session, term: state.currentTerm, handle: 1, version });
         }
       },
     }),
-  };
+  });
+
+  it.each<[claim: string, rule: string, run: ScriptRun]>([
+    [
+      'data on a single replica is not lost',
+      REDUNDANCY,
+      { scripts: [[create, write]], settings: { chunkServerCount: 3 }, programs: makeBarkfsPrograms(deleting(1)) },
+    ],
+    [
+      'data on only a stale replica is not lost',
+      REDUNDANCY,
+      {
+        // Repeating the write changes no data, but it raises the version, which the crashed server misses.
+        scripts: [[create, write, wait(3 * SECOND), write]],
+        faults: [{ kind: 'crash', nodes: [1], at: SECOND }],
+        settings: { chunkServerCount: 3 },
+        programs: makeBarkfsPrograms(deleting()),
+      },
+    ],
+    [
+      'leases for different versions may overlap',
+      UNIQUE_PRIMARY,
+      {
+        scripts: [[create, write, wait(2 * SECOND), write]],
+        faults: [{ kind: 'isolation', nodes: ['primary'], at: SECOND }],
+        settings: { options: { leaseMicros: 8 * SECOND } },
+        programs: makeBarkfsPrograms(barkfsZoo.find(({ id }) => id === 'P2')!),
+      },
+    ],
+    [
+      'masters that all make the same mistake agree',
+      METADATA_FOLLOWS_LOG,
+      {
+        scripts: [[create]],
+        settings: { masterCount: 3 },
+        programs: makeBarkfsPrograms({
+          wrapMetadata: (machine) => ({
+            ...machine,
+            apply(metadata, operation) {
+              metadata.nextHandle += 1;
+              return machine.apply(metadata, operation);
+            },
+          }),
+        }),
+      },
+    ],
+  ])('%s', SLOW, (_claim, rule, run) => {
+    const { violations, brokenRules } = runScripts({ ...run, onlyHarm: true }).report;
+    expect(violations).toEqual([]);
+    expect(brokenRules.map((broken) => broken.rule)).toContain(rule);
+  });
+
   const corruptingAll: ProgramChanges = {
     wrapChunkServer: (server) => ({
       ...server,
@@ -321,13 +361,13 @@ describe('harm in BarkFS', () => {
     }),
   };
   it.each([
-    ['replica is deleted', deletingAll],
+    ['replica is deleted', deleting()],
     ['copy is corrupt without a disk fault', corruptingAll],
   ])('data is lost when its last %s', SLOW, (_what, changes) => {
     // The later writes push the first one out of the chunk servers' logs, which would count as a copy.
     const writes = Array.from({ length: 30 }, (_, offset) => perform({ f: 'write', path: '/a', offset, data: 'x' }));
     const { report } = runScripts({
-      scripts: [[perform({ f: 'create', path: '/a' }), ...writes]],
+      scripts: [[create, ...writes]],
       settings: { options: { checkpointRecords: 8 } },
       programs: makeBarkfsPrograms(changes),
       onlyHarm: true,
@@ -335,7 +375,7 @@ describe('harm in BarkFS', () => {
     expect(report.violations).toMatchObject([{ property: DURABILITY }]);
   });
 
-  const harmful: readonly Case[] = [
+  const harmful: readonly [claim: string, bug: string, harm: string][] = [
     ['masters with different metadata disagree', 'K3', MASTERS_AGREE],
     ['a client sees a mistake that all masters make', 'K4', NAMESPACE_LINEARIZABLE],
   ];

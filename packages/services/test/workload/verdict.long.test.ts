@@ -1,6 +1,6 @@
 /** Coding style must not affect a verdict. */
 import { firstSeeds, runCampaign } from '@barksim/fuzzer';
-import { callFromEventLoop, runSeed } from '@barksim/sim-core';
+import { callFromEventLoop, runSeed, type Scenario } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
 import { seedsBelow, StoredRuns } from '../../../../testing/stored-runs.ts';
 import * as pairs from '../fixtures/verdict/pairs.sim.ts';
@@ -23,12 +23,15 @@ it.for([
   ['an unrelated timer', pairs.timer, 'process/calls-end: poller waits forever'],
   ['a gateway in front of the service', pairs.gateway, 'finalCheck'],
 ] as const)('%s does not matter', async ([what, scenarios, finding], context) => {
-  async function isShownBy(seed: string): Promise<boolean> {
-    for (const scenario of scenarios) {
-      const [violation] = (await callFromEventLoop(() => runSeed(scenario, seed))).violations;
-      if (!(violation?.title ?? violation?.property ?? '').includes(finding)) return false;
-    }
-    return true;
+  async function isFound(scenario: Scenario, seed: string): Promise<boolean> {
+    const [violation] = (await callFromEventLoop(() => runSeed(scenario, seed))).violations;
+    return (violation?.title ?? violation?.property ?? '').includes(finding);
   }
-  await seeds.replay(context, what, { isShownBy, candidates: () => seedsBelow(200) });
+  // Search with only one variant, or a rewrite would skip the seeds on which they disagree.
+  const [first, ...others] = scenarios;
+  const seed = await seeds.replay(context, what, {
+    isShownBy: (candidate) => isFound(first!, candidate),
+    candidates: () => seedsBelow(200),
+  });
+  for (const scenario of others) expect(await isFound(scenario, seed), scenario.name).toBe(true);
 });
