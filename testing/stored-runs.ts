@@ -9,12 +9,15 @@ import { fileURLToPath } from 'node:url';
 import type { TestContext } from 'vitest';
 import { isUpdatingSnapshots } from './test-kit.ts';
 
-/** A stored run's purpose, and the search for its replacement. */
+/**
+ * A stored run's purpose, and the search for its replacement. Only claim that some run shows a thing. To check that
+ * something never happens, use a script, because a search would skip the runs in which it does.
+ */
 export interface Claim<Run> {
   isShownBy(run: Run): boolean | Promise<boolean>;
   /** Yields a bounded number of runs to try. The first one that shows the claim is stored. */
   candidates(old: Run | undefined): Iterable<Run> | AsyncIterable<Run>;
-  /** Repeats a new run with the correct program. If that fails too, the run is a false alarm or another bug. */
+  /** Repeats a run with the correct program, during a rewrite. If that fails too, it's a false alarm or another bug. */
   controlOf?(run: Run): Outcome | Promise<Outcome>;
 }
 
@@ -47,17 +50,22 @@ export class StoredRuns<Run> {
   /** Returns the stored run, or under `npm run rewrite` its replacement. Throws if neither shows the claim. */
   async replay(context: TestContext, name: string, claim: Claim<Run>): Promise<Run> {
     const old = this.read()[name] ?? undefined;
-    if (old !== undefined && (await claim.isShownBy(old))) return old;
-    const problem = old === undefined ? `${name} has no stored run` : `the stored run no longer shows ${name}`;
-    if (!isUpdatingSnapshots(context)) throw new Error(`${problem}: run \`npm run rewrite\``);
-
-    await context.annotate(`searching for ${name}`);
-    for await (const run of claim.candidates(old)) {
-      if (!(await claim.isShownBy(run))) continue;
-      if (claim.controlOf !== undefined) checkControl(await claim.controlOf(run), run);
-      this.#save(name, run);
-      return run;
+    const isKept = old !== undefined && (await claim.isShownBy(old));
+    if (!isUpdatingSnapshots(context)) {
+      if (isKept) return old;
+      const problem = old === undefined ? `${name} has no stored run` : `the stored run no longer shows ${name}`;
+      throw new Error(`${problem}: run \`npm run rewrite\``);
     }
+
+    if (!isKept) await context.annotate(`searching for ${name}`);
+    const run = isKept ? old : await this.#search(name, claim, old);
+    if (claim.controlOf !== undefined) checkControl(await claim.controlOf(run), run);
+    if (!isKept) this.#save(name, run);
+    return run;
+  }
+
+  async #search(name: string, claim: Claim<Run>, old: Run | undefined): Promise<Run> {
+    for await (const run of claim.candidates(old)) if (await claim.isShownBy(run)) return run;
     const file = path.relative(fileURLToPath(new URL('..', import.meta.url)), this.#file);
     throw new Error(`not found again${this.#mayGiveUp ? `. To give up, set "${name}" to null in ${file}` : ''}`);
   }

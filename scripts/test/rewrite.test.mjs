@@ -50,11 +50,14 @@ describe('a stored run', () => {
     expect(store.read()).toEqual(STORED);
   });
 
-  it('is not replaced by a run in which the correct program fails too', async () => {
+  it.each([
+    ['a new run', '3'],
+    ['the old run', '7'],
+  ])('fails a rewrite if the correct program also fails in %s', async (_which, failing) => {
     const store = createStore();
-    const controlOf = () => ({ seed: '3', violations: [{ property: 'safety', seen: 'two leaders' }] });
-    const replay = store.replay(REWRITING, 'bug', { ...failsWith('3'), controlOf });
-    await expect(replay).rejects.toThrow('the correct program violates safety with seed 3');
+    const controlOf = (/** @type {string} */ seed) => ({ seed, violations: [{ property: 'safety', seen: 'a fork' }] });
+    const replay = store.replay(REWRITING, 'bug', { ...failsWith(failing), controlOf });
+    await expect(replay).rejects.toThrow(`the correct program violates safety with seed ${failing}`);
     expect(store.read()).toEqual(STORED);
   });
 
