@@ -1,6 +1,5 @@
 /** Checks the stories for a sample of the planted mistakes. `npm run zoo:stories` checks and scores all of them. */
-import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
-import fs from 'node:fs';
+import { spawnSync } from 'node:child_process';
 import { Timeline } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { temporaryFolder } from '../../../testing/test-kit.ts';
@@ -28,27 +27,17 @@ describe.each(['Raft', 'BarkFS', 'course'])('%s', (group) => {
   });
 });
 
-/** Returns the first mistake with this prefix whose story, according to the stored lists, does or doesn't show it. */
-function firstMistake(group: string, prefix: string, isShown: boolean): string {
-  const misses = fs.readFileSync(`golden/stories-without-cause/${group.toLowerCase()}.txt`, 'utf8').split('\n');
-  return MISTAKES[group]!.find(({ name }) => name.startsWith(prefix) && misses.includes(name) !== isShown)!.name;
-}
-
-function scoreStories(...names: string[]): SpawnSyncReturns<string> {
-  return spawnSync(process.execPath, ['dist/stories/main.js', ...names], { encoding: 'utf8' });
-}
-
-it('npm run zoo:stories reports whether a story shows the mistake', () => {
-  expect(scoreStories(firstMistake('Raft', '', true), firstMistake('course', '', false))).toMatchObject({
-    status: 0,
-    stdout: expect.stringMatching(/^\S+: \d+ lines, (shows|points at) the mistake\n.* misses the mistake\n$/),
+it.each([
+  ['Raft', ''],
+  ['tuning', 'raft/'],
+  ['tuning-shrunk', 'bank/'],
+])('npm run zoo:stories finds the mistake in a story from %s %s', (group, prefix) => {
+  // Some stories miss the mistake, so this may take more than one.
+  const candidates = MISTAKES[group]!.filter(({ name }) => name.startsWith(prefix));
+  const isFound = candidates.some(({ name }) => {
+    const ended = spawnSync(process.execPath, ['dist/stories/main.js', name], { encoding: 'utf8' });
+    expect(ended).toMatchObject({ status: 0 });
+    return /^\S+: \d+ lines, (shows|points at) the mistake\n$/.test(ended.stdout);
   });
-});
-
-it("npm run zoo:stories finds wrong events in the protocol zoo's state machines and processes", () => {
-  const names = [firstMistake('tuning', 'raft/', true), firstMistake('tuning-shrunk', 'bank/', true)];
-  expect(scoreStories(...names)).toMatchObject({
-    status: 0,
-    stdout: expect.stringMatching(/^(\S+: \d+ lines, (shows|points at) the mistake\n){2}$/),
-  });
+  expect(isFound).toBe(true);
 });

@@ -1,11 +1,20 @@
 import { expect, it } from 'vitest';
-import { scoreOf } from '../src/stories/score.ts';
+import { isWorse, scoreOf, type Score } from '../src/stories/score.ts';
 
-it('a score counts the stories that show or point at the mistake, and lists the misses', () => {
+it('a score counts the stories that show or point at the mistake', () => {
   const verdicts = [
-    { name: 'E1', lines: 30, isShown: true, isInFocus: true },
-    { name: 'E2', lines: 9, isShown: false, isInFocus: false },
-    { name: 'E3', lines: 20, isShown: true, isInFocus: false },
+    { lines: 30, isShown: true, isInFocus: true },
+    { lines: 9, isShown: false, isInFocus: false },
+    { lines: 20, isShown: true, isInFocus: false },
   ];
-  expect(scoreOf('Raft', verdicts)).toEqual({ row: '| Raft | 3 | 2 | 1 | 20 |', misses: 'E2\n' });
+  expect(scoreOf(verdicts)).toEqual([3, 2, 1, 20]);
+});
+
+it.each<[string, Score, boolean]>([
+  ['a few more misses', [170, 152, 126, 25], false],
+  ['no misses', [170, 170, 170, 25], false],
+  ['many more misses', [170, 135, 130, 25], true],
+  ['many more wrong marks', [170, 160, 100, 25], true],
+])('a score with %s, %j, is worse: %s', (_what, now, expected) => {
+  expect(isWorse(now, [170, 160, 135, 25])).toBe(expected);
 });

@@ -3,9 +3,9 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { callFromEventLoop } from '@barksim/sim-core';
-import { chooseNames, fail, readArguments } from '../script.ts';
+import { chooseNames, fail, markdownRow, readArguments } from '../script.ts';
 import { MISTAKES, type PlantedRun } from './planted-runs.ts';
-import { scoreOf, type Score } from './score.ts';
+import { isWorse, scoreOf, type Score } from './score.ts';
 import { explainRun, judge, showsFocus, type Verdict } from './wrong-events.ts';
 
 const USAGE = `npm run zoo:stories -- [GROUP | BUG | EXERCISE/MISTAKE | PROTOCOL/BUG[/shrunk] ...] [--write]
@@ -14,7 +14,7 @@ Results are only checked against docs/internals/stories.md, or written to it, wh
 const PAGE = new URL('../../../../docs/internals/stories.md', import.meta.url);
 
 const options = readArguments(USAGE, {
-  write: { default: false, describe: 'update the results, for `npm run rewrite`' },
+  write: { default: false, describe: 'update the table' },
 });
 const groups = Object.entries(MISTAKES);
 /** Whether a group of bugs is reserved for evaluation. We only print its totals, so nobody tunes barksim on it. */
@@ -37,21 +37,16 @@ function describeVerdict({ lines, isShown, isInFocus }: Verdict): string {
   return `${lines} lines, ${isInFocus ? 'points at the mistake' : shown}`;
 }
 
-/** Checks that a file contains exactly `text`, or updates it with `--write`. */
-function checkOrWrite(file: URL, text: string): void {
-  if (options.write) fs.writeFileSync(file, text);
-  else if (fs.readFileSync(file, 'utf8') !== text)
-    fail(`${path.basename(file.pathname)} is out of date: if the change is intended, run \`npm run rewrite\``);
-}
-
-function report(group: string, { row, misses }: Score): void {
+/** Compares a group's score with its row on the page, or replaces that row with `--write`. */
+function report(group: string, score: Score): void {
+  const row = markdownRow([group, ...score]);
   console.log(row);
   const page = fs.readFileSync(PAGE, 'utf8');
   const oldRow = page.split('\n').find((line) => line.startsWith(`| ${group} |`));
-  if (oldRow === undefined) fail(`stories.md has no row for ${group}: add the one above`);
-  else checkOrWrite(PAGE, page.replace(oldRow, row));
-  if (isHeldOut(group)) return;
-  checkOrWrite(new URL(`../../golden/stories-without-cause/${group.toLowerCase()}.txt`, import.meta.url), misses);
+  if (oldRow === undefined) return fail(`stories.md has no row for ${group}: add the one above`);
+  if (options.write) return fs.writeFileSync(PAGE, page.replace(oldRow, row));
+  const before = oldRow.split('|').slice(2, -1).map(Number) as unknown as Score;
+  if (isWorse(score, before)) fail(`this is worse than ${oldRow} in stories.md. To accept it, repeat with --write`);
 }
 
 for (const [group, mistakes] of groups) {
@@ -60,14 +55,14 @@ for (const [group, mistakes] of groups) {
   let isComplete = isWhole;
   for (const { name, load } of mistakes.filter((mistake) => isWhole || wanted.includes(mistake.name))) {
     try {
-      const run = await load(folder, options.write);
+      const run = await load(folder);
       const verdict = run && (await callFromEventLoop(() => measure(name, run)));
       if (!isHeldOut(group)) console.log(`${name}: ${verdict ? describeVerdict(verdict) : 'no failing seed is known'}`);
-      if (verdict) verdicts.push({ name, ...verdict });
+      if (verdict) verdicts.push(verdict);
     } catch (error) {
       fail(`${name}: ${(error as Error).message}`);
       isComplete = false;
     }
   }
-  if (isComplete) report(group, scoreOf(group, verdicts));
+  if (isComplete) report(group, scoreOf(verdicts));
 }

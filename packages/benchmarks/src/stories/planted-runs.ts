@@ -28,11 +28,8 @@ export type PlantedRun = StateMachineRun | ProcessRun;
 
 export interface Mistake {
   readonly name: string;
-  /**
-   * Loads a failing run, using `folder` for generated source files. Returns undefined if no such run is known. With
-   * `renews`, a run that is only stored for its story is replaced if it no longer fails.
-   */
-  load(folder: string, renews?: boolean): PlantedRun | Promise<PlantedRun | undefined>;
+  /** Loads a failing run, using `folder` for generated source files. Returns undefined if no such run is known. */
+  load(folder: string): PlantedRun | Promise<PlantedRun | undefined>;
 }
 
 /** The planted mistakes, grouped by their row in docs/internals/stories.md. */

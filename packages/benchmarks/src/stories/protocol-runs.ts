@@ -1,4 +1,4 @@
-/** Loads the first failing run, before and after shrinking, for each bug in docs/internals/protocol-zoo.md. */
+/** Loads and renews a failing run, before and after shrinking, for each bug in docs/internals/protocol-zoo.md. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -15,39 +15,29 @@ const RUNS_FILE = new URL('../../golden/protocol-runs.json', import.meta.url);
 const MAX_SEEDS = 1_000;
 
 type Form = 'found' | 'shrunk';
-/** A bug's failing run before and after shrinking, or null if we've given up on finding one. */
-type StoredRuns = Readonly<Record<Form, StoredRun>> | null;
+/** A bug's failing run before and after shrinking. */
+type Forms = Readonly<Record<Form, StoredRun>>;
 
-const storedRuns = readJson<Record<string, StoredRuns>>(RUNS_FILE);
-/** Both forms of a bug share one search, even if it fails. */
-const searches = new Map<string, Promise<StoredRuns>>();
+/** An entry is null if we've given up on finding a run. */
+const storedRuns = readJson<Record<string, Forms | null>>(RUNS_FILE);
 
-/**
- * Lists either the bugs that barksim was tuned on or those held out for evaluation. Skips bugs in Go programs, because
- * we can't detect when they take effect.
- */
+/** Bugs in Go programs have no stored runs, because we can't detect when they take effect. */
+export const STORED_BUGS = readBugs().filter(({ protocol }) => !protocol.source.endsWith('.go'));
+
+/** Lists either the bugs that barksim was tuned on or those held out for evaluation. */
 export function protocolBugs(set: ProtocolBug['set'], form: Form): Mistake[] {
-  return readBugs()
-    .filter((bug) => bug.set === set && !bug.protocol.source.endsWith('.go'))
-    .map((bug) => ({
-      name: form === 'found' ? bug.name : `${bug.name}/shrunk`,
-      load: (folder, renews) => loadRun(bug, form, folder, renews),
-    }));
+  return STORED_BUGS.filter((bug) => bug.set === set).map((bug) => ({
+    name: form === 'found' ? bug.name : `${bug.name}/shrunk`,
+    load: (folder) => loadRun(bug, form, folder),
+  }));
 }
 
-/** Loads a bug's failing run from `RUNS_FILE`. With `renews`, first replaces runs that are missing or now pass. */
-async function loadRun(bug: ProtocolBug, form: Form, folder: string, renews = false): Promise<PlantedRun | undefined> {
+async function loadRun(bug: ProtocolBug, form: Form, folder: string): Promise<PlantedRun | undefined> {
   const { name, protocol, edits, witness } = bug;
-  const scenario = await loadVariant(bug, folder);
-  if (renews && (await needsRenewal(scenario, storedRuns[name]))) {
-    console.log(`searching for ${name}`);
-    if (!searches.has(name)) searches.set(name, search(scenario, await loadVariant({ protocol }, folder)));
-    storedRuns[name] = await searches.get(name)!;
-    saveEntry(RUNS_FILE, name, storedRuns[name]);
-  }
   if (storedRuns[name] === undefined) throw new Error('it has no stored run: run `npm run rewrite`');
   const stored = storedRuns[name]?.[form];
   if (stored === undefined) return undefined;
+  const scenario = await loadVariant(bug, folder);
   if (witness === undefined) return { ...stored, scenario, correct: await loadVariant({ protocol }, folder) };
   const printing = [witness[0], witness[1].replace('wrongIf', WRONG_IF)] as const;
   return { ...stored, scenario, witnessed: await loadVariant({ protocol, edits: [...edits, printing] }, folder) };
@@ -57,20 +47,25 @@ function failureIn(scenario: Scenario, { seed, options = {} }: StoredRun): Promi
   return callFromEventLoop(() => failureOf(scenario, runSeed(scenario, seed, options), options));
 }
 
-async function needsRenewal(scenario: Scenario, runs: StoredRuns | undefined): Promise<boolean> {
-  if (runs === undefined) return true;
-  for (const run of Object.values(runs ?? {})) if ((await failureIn(scenario, run)) === undefined) return true;
-  return false;
+/** Searches again if a bug's runs are missing or pass. Throws if no seed fails, or the correct protocol does. */
+export async function renewRuns(bug: ProtocolBug, folder: string): Promise<void> {
+  const { name, protocol } = bug;
+  const old = storedRuns[name];
+  if (old === null) return;
+  const scenario = await loadVariant(bug, folder);
+  const isKept = old !== undefined && (await failureIn(scenario, old.found)) && (await failureIn(scenario, old.shrunk));
+  console.log(`${isKept ? 'kept' : 'searching for'} ${name}`);
+  const runs = isKept ? old : await search(scenario);
+  const alarm = (await failureIn(await loadVariant({ protocol }, folder), runs.found))?.violation;
+  if (alarm) throw new Error(`the correct protocol violates ${alarm.property} with seed ${runs.found.seed}`);
+  if (!isKept) saveEntry(RUNS_FILE, name, runs);
 }
 
-/** Throws if no seed fails, or if the correct protocol fails too. */
-async function search(scenario: Scenario, correct: Scenario): Promise<StoredRuns> {
+async function search(scenario: Scenario): Promise<Forms> {
   for (let seed = 0; seed < MAX_SEEDS; seed += 1) {
     const found = { seed: String(seed) };
     const failure = await failureIn(scenario, found);
     if (failure === undefined) continue;
-    const alarm = (await failureIn(correct, found))?.violation;
-    if (alarm !== undefined) throw new Error(`the correct protocol violates ${alarm.property} with seed ${seed}`);
     const shrunk = (await shrinkFailure(scenario, failure))!;
     return { found, shrunk: { seed: shrunk.seed, options: replayOptions(shrunk), foundIn: shrunk.foundIn! } };
   }

@@ -1,19 +1,24 @@
 /** Summarizes how well the failure reports explain a group of planted bugs. */
-import { markdownRow } from '../script.ts';
 import { median } from '../stopwatch.ts';
 import type { Verdict } from './wrong-events.ts';
 
-export interface Score {
-  /** The row for the table in docs/internals/stories.md. */
-  readonly row: string;
-  /** The names of the bugs whose failure reports omit the root cause, one per line. */
-  readonly misses: string;
+/** The numbers in a row of the table in docs/internals/stories.md. */
+export type Score = readonly [failures: number, shown: number, inFocus: number, medianLines: number];
+
+/** Other seeds give other stories, so a rate may drop by this many standard errors before it counts as worse. */
+const TOLERANCE = 3;
+
+export function scoreOf(verdicts: readonly Verdict[]): Score {
+  const shown = verdicts.filter(({ isShown }) => isShown);
+  const inFocus = verdicts.filter(({ isInFocus }) => isInFocus);
+  return [verdicts.length, shown.length, inFocus.length, median(verdicts.map(({ lines }) => lines))];
 }
 
-export function scoreOf(group: string, verdicts: readonly (Verdict & { readonly name: string })[]): Score {
-  const misses = verdicts.filter(({ isShown }) => !isShown).map(({ name }) => `${name}\n`);
-  const focused = verdicts.filter(({ isInFocus }) => isInFocus);
-  const medianLines = median(verdicts.map(({ lines }) => lines));
-  const cells = [group, verdicts.length, verdicts.length - misses.length, focused.length, medianLines];
-  return { row: markdownRow(cells), misses: misses.join('') };
+/** Whether fewer stories show or mark the mistake than chance explains, according to a two-proportion z-test. */
+export function isWorse(now: Score, before: Score): boolean {
+  return ([1, 2] as const).some((column) => {
+    const pooled = (now[column] + before[column]) / (now[0] + before[0]);
+    const standardError = Math.sqrt(pooled * (1 - pooled) * (1 / now[0] + 1 / before[0]));
+    return before[column] / before[0] - now[column] / now[0] > TOLERANCE * standardError;
+  });
 }
