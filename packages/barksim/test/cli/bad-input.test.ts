@@ -172,7 +172,7 @@ describe('replay and debug refuse', () => {
   });
 
   it('a failure file with an invalid plan', SLOW, async () => {
-    const run = await barksim(['run', 'raft/figure-8', '--seed', '18', '--bug', 'R1', '--json']);
+    const run = await barksim(['run', 'raft/figure-8', '--bug', 'R1', '--json']);
     const failure = JSON.parse(fs.readFileSync(path.join(workingDirectory(), JSON.parse(run.stdout).file), 'utf8'));
     const { settings, faults } = failure.plan;
     const plans: [object, RegExp][] = [

@@ -1,7 +1,7 @@
 import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { scenarios } from '@barksim/scenarios';
-import type { PlantedBug } from '@barksim/sim-core';
+import { findScenario, scenarios } from '@barksim/scenarios';
+import { runSeed, type PlantedBug } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import type { SearchOutcome, SearchResult } from '../../src/zoo/search.ts';
 import { describeZoo, summarizeBugs } from '../../src/zoo/results.ts';
@@ -13,6 +13,11 @@ function zoo(args: string): SpawnSyncReturns<string> {
 }
 
 describe('npm run zoo', () => {
+  const swarm = findScenario('raft/swarm')!;
+  const isMissedAtFirst = ({ id }: PlantedBug): boolean =>
+    ['0', '1'].every((seed) => runSeed(swarm, seed, { bug: id }).verdict === 'pass');
+  const rare = swarm.bugs.find(isMissedAtFirst)!.id;
+
   it('prints the seeds, events, time and violated property of each bug', () => {
     const { status, stdout } = zoo('--bug e3,R1 --seeds 50');
     expect(status).toBe(0);
@@ -22,7 +27,7 @@ describe('npm run zoo', () => {
   });
 
   it('uses a new range of seeds for each repeat', () => {
-    expect(zoo('--bug N11 --seeds 1 --repeats 2').stdout).toMatch(/starting at seed 0\n.*starting at seed 1\n/);
+    expect(zoo(`--bug ${rare} --seeds 1 --repeats 2`).stdout).toMatch(/starting at seed 0\n.*starting at seed 1\n/);
   });
 
   it('lists its options and their defaults', () => {
@@ -30,10 +35,10 @@ describe('npm run zoo', () => {
   });
 
   it('exits with status 1 if a bug is not found', () => {
-    const { status, stdout } = zoo('--bug N11 --seeds 1 --compare');
+    const { status, stdout } = zoo(`--bug ${rare} --seeds 1 --compare`);
     expect(status).toBe(1);
     expect(stdout).toContain('not found in 1 seed, starting at seed 0');
-    expect(stdout).toContain('Not found: N11');
+    expect(stdout).toContain(`Not found: ${rare}`);
   });
 
   it.each([

@@ -33,5 +33,5 @@ it.for([
     isShownBy: (candidate) => isFound(first!, candidate),
     candidates: () => seedsBelow(200),
   });
-  for (const scenario of others) expect(await isFound(scenario, seed), scenario.name).toBe(true);
+  for (const scenario of others) expect(await isFound(scenario, seed)).toBe(true);
 });

@@ -109,10 +109,14 @@ describe('every seed and command in a report reproduces its failure', () => {
   });
 
   it('for a failure in the liveness phase', async () => {
-    const { stdout } = await barksim(['run', 'raft/swarm', '--bug', 'E3', '--liveness']);
+    const argsOf = (seed: string): string => `raft/swarm --bug E3 --seed ${seed} --liveness`;
+    const { seed, stdout } = await searchSeeds(
+      async (tried) => ({ seed: tried, ...(await barksim(['run', ...argsOf(tried).split(' ')])) }),
+      ({ status }) => status === 1,
+    );
     const [, property] = /^Violated: (\S+)/.exec(stdout)!;
-    expect(seedsIn(stdout)).toEqual(['0 --liveness']);
-    await expectToReproduce([...commandsIn(stdout), 'debug raft/swarm --bug E3 --seed 0 --liveness'], property!);
+    expect(seedsIn(stdout)).toEqual([`${seed} --liveness`]);
+    await expectToReproduce([...commandsIn(stdout), `debug ${argsOf(seed)}`], property!);
   });
 
   it('for programs without a scenario', async () => {

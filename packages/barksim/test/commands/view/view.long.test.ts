@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { readFailureFile } from '@barksim/fuzzer';
 import { afterAll, beforeEach, describe, expect, it, vi, type TestContext } from 'vitest';
-import { temporaryFolder, workingDirectory, writeProject } from '../../../../../testing/test-kit.ts';
+import { searchSeeds, temporaryFolder, workingDirectory, writeProject } from '../../../../../testing/test-kit.ts';
 import type { Failure } from '@barksim/sim-core';
 import { COUNTER } from '../../support/counter-template.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
@@ -103,7 +103,10 @@ describe("a failure's page", () => {
 
 describe('a page whose run differs from its file', () => {
   it('shows a warning and the saved story', async (context) => {
-    const found = await saveFailure(['raft/swarm', '--bug', 'E1']);
+    const found = await searchSeeds(
+      (seed) => saveFailure(['raft/swarm', '--bug', 'E1', '--seed', seed]),
+      (saved) => typeof saved === 'string',
+    );
     const shrunk = parsed(await barksim(['shrink', found, '--max-events', '20000', '--json']));
     const file = path.join(workingDirectory(), shrunk.file);
     const failure = readFailureFile(file);
