@@ -10,6 +10,7 @@ import { scratchFile, WORKSPACE_ROOT as root } from './bootstrap/workspace.mjs';
 import { runTree } from './nightly/process-tree.mjs';
 import { formatTime } from './nightly/schedule.mjs';
 import { nodeBinary } from './node-versions/node-binary.mjs';
+import { changesOnlyBuiltIns } from './rewrite/affected.mjs';
 import { Progress } from './rewrite/progress.mjs';
 import { runSteps } from './rewrite/schedule.mjs';
 import { STEPS } from './rewrite/steps.mjs';
@@ -49,7 +50,8 @@ function linesOf(file) {
 }
 
 /**
- * Runs a step and shows its progress. If it fails, returns the lines that say why.
+ * Runs a step and shows its progress. Returns whether it succeeded, and lines that say what it couldn't update. A step
+ * that succeeds may still have skipped a run, for example because a server isn't installed.
  *
  * @param {Step} step
  * @param {NodeJS.ProcessEnv} env
@@ -72,12 +74,14 @@ async function runStep({ name, updates, line }, env, signal) {
   const problems = linesOf(problemFile);
   problems.forEach(say);
   if (status !== undefined) say(status === 0 ? 'done' : 'FAILED');
-  if (status === 0) return undefined;
-  return [`${name} (details in ${path.relative(root, logFile)})`, ...problems.map((text) => `  ${text}`)];
+  const title = `${name} (details in ${path.relative(root, logFile)})`;
+  const hasSucceeded = status === 0;
+  const lines = hasSucceeded && problems.length === 0 ? [] : [title, ...problems.map((text) => `  ${text}`)];
+  return { hasSucceeded, lines };
 }
 
-/** @param {readonly string[]} names the steps to run, unless an unfinished rewrite has completed them */
-async function rewrite(names) {
+/** @param {readonly string[]} chosen the steps that the user has named, if any */
+async function rewrite(chosen) {
   const env = await createEnvironment();
   const interruption = new AbortController();
   const { signal } = interruption;
@@ -86,23 +90,31 @@ async function rewrite(names) {
   const progress = new Progress(root);
   const { complete } = progress;
   if (complete.length > 0) console.log(`Resuming. Already done: ${complete.join(', ')}.`);
+  else if (chosen.length === 0 && changesOnlyBuiltIns(root)) {
+    complete.push(...STEPS.filter(({ usesBuiltIns }) => !usesBuiltIns).map(({ name }) => name));
+    console.log(`Only Raft and BarkFS differ from origin/HEAD. Skipping: ${complete.join(', ')}.`);
+  }
+  const names = chosen.length > 0 ? chosen : STEPS.map(({ name }) => name);
   const remaining = () => STEPS.filter(({ name }) => names.includes(name) && !complete.includes(name));
 
   /** @type {string[]} */
   const failures = [];
+  /** @type {string[]} */
+  const skipped = [];
   await runSteps(remaining(), {
     lanes: os.availableParallelism(),
     signal,
     async run(step) {
-      const problems = await runStep(step, env, signal);
-      failures.push(...(problems ?? []));
-      return problems === undefined;
+      const { hasSucceeded, lines } = await runStep(step, env, signal);
+      (hasSucceeded ? skipped : failures).push(...lines);
+      return hasSucceeded;
     },
     onComplete: ({ name }) => void complete.push(name),
   });
 
   progress.save();
   if (signal.aborted) exit(130, '\nInterrupted. What was found is saved, and the same command continues from there.');
+  if (skipped.length > 0) console.error(`\nNot checked:\n\n${skipped.join('\n')}`);
   if (failures.length > 0) {
     const rest = remaining().map(({ name }) => name);
     const advice =
@@ -111,11 +123,12 @@ async function rewrite(names) {
     exit(1, `\nNot updated:\n\n${failures.join('\n')}\n\n${advice}`);
   }
   progress.clear();
-  console.log("\nNo verdict has changed. Read `git diff`, and where a page's output changed, the text around it.");
+  const scope = chosen.length > 0 ? ` in ${chosen.join(', ')}` : '';
+  console.log(`\nNo verdict has changed${scope}. Read \`git diff\`, and the text around any output that changed.`);
 }
 
 const names = process.argv.slice(2);
 if (names.includes('--help')) exit(0, USAGE);
 const unknown = names.find((name) => !STEPS.some((step) => step.name === name));
 if (unknown !== undefined) exit(2, `Unknown step "${unknown}".\n${USAGE}`);
-await rewrite(names.length > 0 ? names : STEPS.map(({ name }) => name));
+await rewrite(names);

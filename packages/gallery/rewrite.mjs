@@ -48,9 +48,11 @@ function checkEntry(id) {
   if (!isGood) throw new Error(text);
 }
 
+/** Whether the file still has the same run, and its story has the same wording. */
 function replaysExactly(file, folder) {
-  const { saved, fingerprint, violations } = resultOf('replay', file, `--out=${folder}`);
-  return fingerprint === saved.fingerprint && violations.length > 0;
+  const { saved, fingerprint, violations, story } = resultOf('replay', file, `--out=${folder}`);
+  if (fingerprint !== saved.fingerprint || violations.length === 0) return false;
+  return readJson(file).story.lines.every(({ eventIndex, text }, index) => story[index] === `#${eventIndex} ${text}`);
 }
 
 /** Returns a defect's failure file, after renewing it if necessary. */

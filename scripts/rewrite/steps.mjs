@@ -10,10 +10,10 @@
  * @property {string} updates
  * @property {string} line a shell command. It lists whatever it couldn't update in the file `$PROBLEMS`
  * @property {string[]} [after] the steps whose files it reads
+ * @property {boolean} [usesBuiltIns] whether it runs our Raft or BarkFS
  */
 
 const VITEST = 'node node_modules/vitest/vitest.mjs run --update=all --testTimeout=0';
-const STORIES = 'node packages/benchmarks/dist/stories/main.js --write 2>"$PROBLEMS"';
 
 /** @param {string[]} files relative to `packages/` */
 function tests(...files) {
@@ -30,12 +30,35 @@ export const STEPS = [
     name: 'known-bugs',
     updates: 'a failing seed for each known bug in Raft and BarkFS',
     line: tests('scenarios/test/known-bugs.test.ts'),
+    usesBuiltIns: true,
   },
   {
     name: 'known-harm',
     updates: 'the runs in which those bugs do harm, and their page',
     line: tests('benchmarks/test/zoo/known-harm.test.ts'),
     after: ['known-bugs'],
+    usesBuiltIns: true,
+  },
+  {
+    name: 'protocol-zoo',
+    updates: 'a failing run for each protocol bug',
+    line: 'node packages/benchmarks/dist/stories/rewrite.js 2>"$PROBLEMS"',
+  },
+  {
+    name: 'service-zoo',
+    updates: "a failing seed for each service bug, their page, and the README's count",
+    line: tests('benchmarks/test/service-zoo.long.test.ts'),
+  },
+  {
+    name: 'guides',
+    updates: 'the output in the guides, except those about Raft',
+    line: tests(
+      'barksim/test/docs/guides-clusters.long.test.ts',
+      'barksim/test/docs/guides-databases.long.test.ts',
+      'barksim/test/docs/guides-services.long.test.ts',
+      'barksim/test/docs/guides-others.long.test.ts',
+    ),
+    after: ['service-zoo'],
   },
   {
     name: 'course',
@@ -47,50 +70,6 @@ export const STEPS = [
     ),
   },
   {
-    name: 'service-zoo',
-    updates: "a failing seed for each service bug, their page, and the README's count",
-    line: tests('benchmarks/test/service-zoo.long.test.ts'),
-  },
-  {
-    name: 'protocol-zoo',
-    updates: "a failing run for each protocol bug, and its story's score",
-    line: `${STORIES} tuning tuning-shrunk held-out held-out-shrunk`,
-  },
-  {
-    name: 'stories',
-    updates: 'the story scores for Raft, BarkFS and the course',
-    line: `${STORIES} raft barkfs course`,
-    after: ['known-bugs', 'course'],
-  },
-  {
-    name: 'guides',
-    updates: 'the output in the guides',
-    line: tests('barksim/test/docs/guides-'),
-    after: ['service-zoo'],
-  },
-  {
-    name: 'gallery',
-    updates: "the gallery's failure files, diagrams and pages",
-    line: `${tests('scenarios/test/incidents.test.ts')} && node packages/gallery/rewrite.mjs 2>"$PROBLEMS"`,
-  },
-  {
-    name: 'fingerprints',
-    updates: 'the golden fingerprints and trace',
-    line: tests('sim-core/test/golden.test.ts', 'scenarios/test/determinism.test.ts'),
-  },
-  {
-    name: 'tests',
-    updates: 'the stored runs of other tests',
-    line: tests(
-      'scenarios/test/barkfs/properties.test.ts',
-      'gallery/test/durability.long.test.ts',
-      'servers/test/sessions/serial-runs.long.test.ts',
-      'servers/test/failovers/failovers.long.test.ts',
-      'services/test/workload/verdict.long.test.ts',
-      'barksim/test/examples/examples.test.ts',
-    ),
-  },
-  {
     name: 'reference',
     updates: 'the generated reference pages',
     line: tests(
@@ -99,5 +78,36 @@ export const STEPS = [
       'scenarios/test/raft/properties-docs.test.ts',
       'services/test/faults/fault-docs.test.ts',
     ),
+    usesBuiltIns: true,
+  },
+  {
+    name: 'gallery',
+    updates: "the gallery's failure files, diagrams and pages",
+    line: `${tests('scenarios/test/incidents.test.ts')} && node packages/gallery/rewrite.mjs 2>"$PROBLEMS"`,
+    after: ['reference'],
+    usesBuiltIns: true,
+  },
+  {
+    name: 'tests',
+    updates: 'the stored runs of other tests',
+    line: tests(
+      'gallery/test/durability.long.test.ts',
+      'servers/test/sessions/serial-runs.long.test.ts',
+      'servers/test/failovers/failovers.long.test.ts',
+      'services/test/workload/verdict.long.test.ts',
+      'barksim/test/examples/examples.test.ts',
+    ),
+  },
+  {
+    name: 'fingerprints',
+    updates: 'the golden fingerprints and trace',
+    line: tests('sim-core/test/golden.test.ts', 'scenarios/test/determinism.test.ts'),
+    usesBuiltIns: true,
+  },
+  {
+    name: 'built-ins',
+    updates: "the output in the guides about Raft, and the seeds in BarkFS's tests",
+    line: tests('barksim/test/docs/guides-raft.long.test.ts', 'scenarios/test/barkfs/properties.test.ts'),
+    usesBuiltIns: true,
   },
 ];

@@ -8,6 +8,7 @@ import { seedsBelow, StoredRuns } from '../../testing/stored-runs.ts';
 import { workingDirectory, writeProject } from '../../testing/test-kit.ts';
 import { findTests } from '../bootstrap/test-summary.mjs';
 import { WORKSPACE_ROOT } from '../bootstrap/workspace.mjs';
+import { changesOnlyBuiltIns } from '../rewrite/affected.mjs';
 import { Progress } from '../rewrite/progress.mjs';
 import { runSteps } from '../rewrite/schedule.mjs';
 import { STEPS } from '../rewrite/steps.mjs';
@@ -75,8 +76,12 @@ describe('the steps', () => {
     expect(filters).toEqual(expect.arrayContaining(storing));
   });
 
+  it('run every test of the guides', () => {
+    expect(filters).toEqual(expect.arrayContaining(tests.filter((file) => file.includes('/docs/guides-'))));
+  });
+
   it('name only test files that exist', () => {
-    expect(filters.filter((filter) => !tests.some((file) => file.startsWith(filter)))).toEqual([]);
+    expect(filters.filter((filter) => !tests.includes(filter))).toEqual([]);
   });
 
   it("wait for their inputs, and run but aren't complete if one of those failed", async () => {
@@ -110,4 +115,23 @@ it.each(['src/raft.ts', 'docs/guides/ci.md'])('a rewrite resumes, but starts ove
   expect(new Progress(root).complete).toEqual(['course']);
   writeProject({ [file]: '' });
   expect(new Progress(root).complete).toEqual([]);
+});
+
+it.each([
+  [['packages/barkfs-nodes/src/raft.ts', 'docs/reference/raft.md'], true],
+  [['packages/barkfs-nodes/src/raft.ts', 'packages/sim-core/src/link.ts'], false],
+  [['packages/barkfs-nodes/src/raft.ts', 'docs/guides/ci.md'], false],
+  [[], false],
+])('a rewrite after changes to %j only concerns Raft and BarkFS: %s', (files, expected) => {
+  const root = workingDirectory();
+  const git = (/** @type {string} */ line) =>
+    execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.com', ...line.split(' ')], { cwd: root });
+  git('init --quiet');
+  git('commit --allow-empty --message start');
+  git('update-ref refs/remotes/origin/HEAD HEAD');
+  writeProject(Object.fromEntries(files.slice(1).map((file) => [file, ''])));
+  git('add .');
+  git('commit --allow-empty --message change');
+  writeProject(Object.fromEntries(files.slice(0, 1).map((file) => [file, ''])));
+  expect(changesOnlyBuiltIns(root)).toBe(expected);
 });

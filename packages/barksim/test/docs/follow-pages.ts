@@ -16,7 +16,7 @@
  * A failure file name such as `shop.seed-4.json` must use the seed from the latest report. Outside the nightly run, a
  * guide's search starts at the next seed that the guide mentions. Other pages always search from seed 0.
  *
- * `npm run rewrite -- guides` updates the output on the pages, except for its first line, which is the verdict.
+ * `npm run rewrite` updates the output on the pages, but never a verdict (see `verdictOf`).
  */
 import { spawn, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
@@ -207,10 +207,15 @@ async function followBlock(block: string, rest: string): Promise<string> {
   return block;
 }
 
-/** Returns what a rewrite must not change in a block: the first line after the command, apart from its numbers. */
+/**
+ * Returns what a rewrite must not change in a block, apart from numbers: the first line of output, and any errors. A
+ * block that ends with `…` has been cut down to its point, so all of it counts.
+ */
 function verdictOf(block: string): string {
-  const [_fence, _command, first = ''] = block.split(/\n+/);
-  return first.replaceAll(/\d[\d,.]*/g, 'N');
+  const [_fence, _command, ...output] = block.split(/\n+/);
+  const isVerdict = (line: string, index: number): boolean => index === 0 || /^error: /i.test(line);
+  const lines = output.includes('…') ? output : output.filter(isVerdict);
+  return lines.join(' ').replaceAll(/\d[\d,.]*/g, 'N');
 }
 
 /** These pages assume the buggy shop from the services guide. */
@@ -344,6 +349,8 @@ export function testPages(topic: keyof typeof TOPICS): void {
       position = block.index + block[0].length;
     }
     followed += withLastSeed(text.slice(position));
+    // This seed depends on etcd's build, so only a rewrite changes it.
+    if (isUpdatingSnapshots(context)) followed = followed.replace(/(?<=the search stops at seed )\d+/, () => lastSeed!);
     // Fingerprints depend on the server's build.
     await expect(
       name === DATABASES_PAGE ? followed.replaceAll(/, fingerprint \w+/g, '') : followed,
