@@ -120,6 +120,15 @@ describe('a failure file', () => {
     expect(fs.readdirSync(directory)).toEqual(['test-token-ring.seed-0.bug-D1.json']);
   });
 
+  it('keeps an earlier file that only differs in its plan', () => {
+    const first = writeFailureFile(directory, failure);
+    const second = writeFailureFile(directory, {
+      ...failure,
+      plan: { ...failure.plan, settings: { route: 'refund' } },
+    });
+    expect(second).toBe(first.replace('.json', '.2.json'));
+  });
+
   it('leaves no temporary file if it cannot be written', () => {
     fs.mkdirSync(path.join(directory, failureFileName(failure)));
     expect(() => writeFailureFile(directory, failure)).toThrow();

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { failureOf, runSeed, STATE_MACHINE, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { workingDirectory, writeProject } from '../../../testing/test-kit.ts';
-import { writeFailureFile } from '../src/failure/failure-file.ts';
+import { replaceFailureFile, writeFailureFile } from '../src/failure/failure-file.ts';
 import { rejectUntrustedStrings } from '../src/failure/untrusted-strings.ts';
 import { findSavedFailures, findUnshrunkFailures, groupSavedFailures } from '../src/failure/saved-failures.ts';
 import { tokenRing } from './support/token-ring.mjs';
@@ -31,6 +31,14 @@ it('finds shrunk failures and unreadable files, but skips failures caused by kno
   expect(findUnshrunkFailures(directory, 'shop')).toEqual([unshrunk]);
   expect(Object.fromEntries(groupSavedFailures(directory))).toEqual({ shop: [shrunk], bank: [other] });
   expect(findSavedFailures(path.join(directory, 'missing'), 'shop')).toEqual([]);
+});
+
+it('finds a shrunk failure that the user has renamed and moved', () => {
+  const folder = path.join(workingDirectory(), 'shop');
+  const shrunk = { ...failure, options: { ...failure.options, bug: null }, foundIn: { events: 100 } };
+  const file = replaceFailureFile(path.join(folder, 'charged-twice.json'), shrunk);
+  expect(findSavedFailures(workingDirectory(), failure.scenario)).toEqual([file]);
+  expect(findUnshrunkFailures(workingDirectory(), failure.scenario)).toEqual([]);
 });
 
 describe('the settings in a failure file', () => {

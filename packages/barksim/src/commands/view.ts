@@ -128,7 +128,7 @@ async function openFile(context: CommandContext, file: string, args: ViewArgumen
         // The code may have changed since the failure was saved.
         const failure = failureOf(scenario, runSeed(scenario, seed, options));
         if (failure === undefined)
-          throw new UsageError(`cannot show ${file}: ${saved.violation.property} no longer fails`);
+          throw new UsageError(`cannot show ${file}: its run now passes. To try similar runs, use \`replay\``);
         return exportWithinLimit(scenario, { ...failure, ...originOf(saved) }, exported);
       }),
   };

@@ -3,7 +3,13 @@ import { randomUUID } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { printable } from '@barksim/debugger';
-import { describeFileError, findWriteProblem, makeDirectory, writeFailureFile } from '@barksim/fuzzer';
+import {
+  describeFileError,
+  findWriteProblem,
+  makeDirectory,
+  tryReadFailureFile,
+  writeFailureFile,
+} from '@barksim/fuzzer';
 import { UsageError } from '@barksim/project';
 import type { Failure } from '@barksim/sim-core';
 import { withCommit } from '../project/commit.ts';
@@ -47,9 +53,9 @@ export function checkOutDirectory(directory: string, option = '--out'): void {
   }
 }
 
-/** Throws UsageError if `file` cannot be written. */
+/** Throws UsageError if `file` cannot be written, or is a saved failure. */
 export function checkWritable(option: string, file: string): void {
-  const problem = findWriteProblem(file);
+  const problem = tryReadFailureFile(file) ? 'it is a saved failure, so choose another name' : findWriteProblem(file);
   if (problem !== undefined) throw new UsageError(`${option}: cannot write ${file}: ${problem}`);
 }
 

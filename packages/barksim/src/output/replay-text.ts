@@ -30,7 +30,7 @@ export function describeReplay(
 ): string {
   const { replay, file, other } = report;
   const shown = other?.failure ?? replay.failure;
-  const sentences = `${verdictOf(report)}${describeRepeats(replay)}${describeUnmatched(replay)}`;
+  const sentences = `${verdictOf(report)}${describeRepeats(replay)}${describeUnmatched(replay)}${describeIdle(report)}`;
   const verdict = [
     terminal.style.strong(wrapped(printable(sentences), terminal.width)),
     ...describeOtherCode(terminal, report),
@@ -67,11 +67,12 @@ const OTHER_VERSION = 'saved by another version of barksim';
 function describeRenewal(terminal: Terminal, report: ReplayReport): string[] {
   const { isRenewed, other } = report;
   const command = `${replayLine(terminal, report.file)} --renew`;
-  if (isRenewed === true) {
-    const added = other?.file === undefined ? [] : [`If this is the same bug, also commit ${printable(other.file)}`];
-    return ['Renewed: the file is marked as current.', ...added];
-  }
-  if (isRenewed === undefined && other !== undefined) return [`To keep this run as a regression test too: ${command}`];
+  if (isRenewed === true) return ['Renewed: the file is marked as current.'];
+  if (isRenewed === false && other?.file !== undefined)
+    return [`If this is the same bug, commit ${printable(other.file)} and delete the old file.`];
+  // Files with a known bug never become regression tests.
+  const mayKeep = other?.failure.options.bug === null;
+  if (isRenewed === undefined && mayKeep) return [`To keep this run as a regression test too: ${command}`];
   const refusal = isRenewed === false ? ['Not renewed.'] : [];
   if (outcomeOf(report) !== 'outdated') return refusal;
   const advice =
@@ -102,6 +103,14 @@ function describeUnmatched({ report: { unmatchedInterventions: names } }: Replay
   if (names.length === 0) return '';
   const more = names.length > 3 ? ` and ${names.length - 3} more` : '';
   return ` Some of the saved faults target events that no longer occur: ${names.slice(0, 3).join(', ')}${more}.`;
+}
+
+/** Points out that none of the saved faults had an effect, for example because the call that they target is gone. */
+function describeIdle({ saved, replay: { failure, report }, other }: ReplayReport): string {
+  const { faults } = saved.plan;
+  if (failure !== undefined || other !== undefined || faults.length === 0) return '';
+  if (faults.some(({ kind }) => `effect/${kind}` in report.coverage)) return '';
+  return ' The saved faults had no effect this time. If your change only dodges them, fuzz to find the bug again.';
 }
 
 function verdictOf(result: Pick<ReplayReport, 'saved' | 'replay' | 'other' | 'similarCount'>): string {

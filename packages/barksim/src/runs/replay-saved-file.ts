@@ -9,7 +9,14 @@ import {
 } from '@barksim/fuzzer';
 import { UndecidedFailureError, UsageError } from '@barksim/project';
 import { ENGINE_VERSION, ScenarioError, type Failure, type Scenario } from '@barksim/sim-core';
+import { describeOutdated } from '../output/replay-text.ts';
 import { replayAndSearch, type Limiter, type SearchedReplay } from './replay-and-search.ts';
+
+interface SavedFileReplay extends SearchedReplay {
+  readonly isOutdated: boolean;
+  /** Tells the user that the file is outdated, or has just been renewed. */
+  readonly warning?: string;
+}
 
 /**
  * Rejects with UsageError if the file is broken or doesn't fit the scenario. Also rejects if a check can't reach a
@@ -21,7 +28,7 @@ export async function replaySavedFile(
   file: string,
   limit: Limiter,
   { allowsUndecided = false } = {},
-): Promise<SearchedReplay & { readonly isOutdated: boolean }> {
+): Promise<SavedFileReplay> {
   let saved: Failure;
   try {
     saved = readFailureFile(file);
@@ -49,10 +56,16 @@ export async function replaySavedFile(
     throw new UndecidedFailureError(
       `cannot tell whether ${file} still fails, because a check is undecided: ${replay.report.inconclusive.join('; ')}`,
     );
-  const isOutdated = passes && replay.outcome === 'outdated';
-  const renews = isOutdated && process.env['BARKSIM_RENEW'] === '1';
-  if (renews) renewFile(file);
-  return { ...searched, isOutdated: isOutdated && !renews };
+  if (!passes || replay.outcome !== 'outdated') return { ...searched, isOutdated: false };
+  if (!isRenewalRequested()) return { ...searched, isOutdated: true, warning: describeOutdated(file) };
+  renewFile(file);
+  return { ...searched, isOutdated: false, warning: `marked ${file} as current, because BARKSIM_RENEW is set` };
+}
+
+function isRenewalRequested(): boolean {
+  const { BARKSIM_RENEW: value = '' } = process.env;
+  if (!['', '0', '1'].includes(value)) throw new UsageError(`invalid BARKSIM_RENEW "${value}": expected 1 or 0`);
+  return value === '1';
 }
 
 /**

@@ -3,7 +3,6 @@ import { describeFailure, PLAIN } from '@barksim/debugger';
 import { callWithin, describeError, findSavedFailures, SEED_LIMIT_MILLIS } from '@barksim/fuzzer';
 import { callFromEventLoop } from '@barksim/sim-core';
 import { describeDivergence } from '../output/divergence-text.ts';
-import { describeOutdated } from '../output/replay-text.ts';
 import { describeRefusals } from '../output/tested-text.ts';
 import type { Limiter } from '../runs/replay-and-search.ts';
 import { replaySavedFile } from '../runs/replay-saved-file.ts';
@@ -31,12 +30,12 @@ export async function checkSavedFailure(test: SimulationTest, file: string): Pro
     callFromEventLoop(() => callWithin(seedLimitMillis, run, work, describeTrace)).catch((error) => {
       throw new SimulationError(`${scenario.name} cannot run ${file}: ${describeError(error)}`, error);
     });
-  const { replay, similar, isOutdated } = await replaySavedFile(scenario, file, limit, test.options).catch(
+  const { replay, similar, warning } = await replaySavedFile(scenario, file, limit, test.options).catch(
     withoutUsageStack,
   );
   if (replay.divergence !== undefined)
     throw new SimulationError(describeDivergence({ errorStyle: PLAIN, width: TEXT_WIDTH }, replay.divergence));
-  if (isOutdated) process.stderr.write(`barksim: ${describeOutdated(file)}\n`);
+  if (warning !== undefined) process.stderr.write(`barksim: ${warning}\n`);
   const found = similar?.failure ?? replay.failure;
   if (found === undefined) return;
   const description = describeFailure(found, howToRepeat(found.seed), { width: TEXT_WIDTH });

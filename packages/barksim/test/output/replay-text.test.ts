@@ -35,6 +35,15 @@ it.each([
   expect(describeReplay(terminal, reportWith(replay, run))).toMatch(text);
 });
 
+it.each([
+  [{ 'fault/call-fault': 1 }, true],
+  [{ 'fault/call-fault': 1, 'effect/call-fault': 1 }, false],
+])('a passing replay says whether the saved faults had no effect: %j', (coverage, isIdle) => {
+  const plan = { settings: null, faults: [{ kind: 'call-fault' }] };
+  const report = { ...reportWith({ outcome: 'not-reproduced' }, { coverage }), saved: { ...saved, plan } };
+  expect(describeReplay(terminal, report as never).includes('had no effect')).toBe(isIdle);
+});
+
 const CLEAN = { hash: 'aaa', isDirty: false };
 const DIRTY = { hash: 'aaa', isDirty: true };
 const OTHER = { hash: 'bbb', isDirty: false };

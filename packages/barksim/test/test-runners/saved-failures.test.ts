@@ -98,6 +98,7 @@ describe('a saved failure', () => {
     vi.stubEnv('BARKSIM_RENEW', '1');
     expect(await run(fixedDice)).toBe('');
     expect(fs.readFileSync(file, 'utf8')).toBe(saved);
+    expect(write).toHaveBeenLastCalledWith(expect.stringContaining('as current'));
   });
 
   it('is skipped for other scenarios, known bugs and BARKSIM_SEED', async () => {
@@ -252,6 +253,9 @@ export default defineScenario({
       const outdated = { status: 4, stdout: expect.stringContaining('another version of barksim') };
       for (const command of ['replay', 'shrink']) expect(await barksim([command, file])).toMatchObject(outdated);
       expect(await barksim(['fuzz', 'dice', ...FUZZ])).toMatchObject({ status: 0, stderr: outdated.stdout });
+      const annotated = await barksim(['fuzz', 'dice', '--seeds', '1', '--reporter', 'github']);
+      expect(annotated.stdout).toContain('::warning title=dice%3A outdated file::');
+      expect((await barksim(['fuzz', 'dice', ...FUZZ], { env: { BARKSIM_RENEW: 'yes' } })).status).toBe(2);
       const refused = { status: 4, stdout: expect.stringContaining('Not renewed') };
       expect(await barksim(['replay', file, '--renew'])).toMatchObject(refused);
       await barksim(['fuzz', 'dice', ...FUZZ], { env: { BARKSIM_RENEW: '1' } });
@@ -262,6 +266,7 @@ export default defineScenario({
       const otherBug = PLAYER.replace('int(1, 6)', 'int(7, 7)').replace('a six', 'a seven');
       const file = path.resolve(workingDirectory(), await failAndChangeTo(otherBug));
       edit(file, (failure) => (failure.options.untilMicros = 1));
+      edit(file, (failure) => (failure.engine = 'older'));
       const before = readFailureFile(file);
       await barksim(command === 'replay' ? ['replay', file, '--renew'] : ['fuzz', 'dice', ...FUZZ]);
       expect(readFailureFile(file)).toEqual(before);
@@ -274,6 +279,12 @@ export default defineScenario({
       edit(file, (failure) => delete failure.engine);
       expect((await barksim(['replay', file, '--renew'])).stdout).toContain('Renewed');
       expect(readFailureFile(file)).toEqual(before);
+    });
+
+    it('does not let a report overwrite the file', SLOW, async () => {
+      const file = await failAndChangeTo(FIXED);
+      const refused = { status: 2, stderr: expect.stringContaining('it is a saved failure') };
+      expect(await barksim(['fuzz', 'dice', '--reporter', `json=${file}`])).toMatchObject(refused);
     });
 
     it('reports that another check fails instead', SLOW, async () => {

@@ -1,6 +1,7 @@
 /** Reads and writes failure files, which store a run as JSON. Users may edit them, so every field is validated. */
 import fs from 'node:fs';
 import path from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { FAILURE_FORMAT, failureFileName, formatFailure, titleOf, type Failure } from '@barksim/sim-core';
 import { FAILURE_FILE } from './validate-failure.ts';
 import { InputFileError, readVersionedFile, writeWithDirectory, type FileFormat } from './versioned-file.ts';
@@ -29,10 +30,15 @@ export function writeFailureFile(directory: string, failure: Failure): string {
   return replaceFailureFile(file, failure);
 }
 
-/** Writes a shrunk failure next to the original failure file and returns its path. Never overwrites another run. */
-export function writeShrunkFailure(original: string, shrunk: Failure): string {
+/**
+ * Writes a shrunk failure next to its `source` file and returns its path. Never overwrites another run. If the new file
+ * needs a number, it also gets a copy of the unshrunk file with that number, because commands pair the two by name.
+ */
+export function writeShrunkFailure(source: string, shrunk: Failure): string {
+  const original = source.replace(/\.small\.json$/, '.json');
   const isFree = (name: string): boolean => (name === original ? !isFile(shrunkFileOf(name)) : isUnused(name));
   const file = firstName(original, (name) => isFree(name) || holdsRun(shrunkFileOf(name), shrunk));
+  if (isFile(original) && !isFile(file)) writeWithDirectory(file, fs.readFileSync(original, 'utf8'));
   return replaceFailureFile(shrunkFileOf(file), shrunk);
 }
 
@@ -52,14 +58,24 @@ function isFile(file: string): boolean {
   return fs.existsSync(file) && fs.statSync(file).isFile();
 }
 
-/** Compares whole runs, because two bugs can break the same check at the same seed. */
-function holdsRun(file: string, { fingerprint, violation }: Failure): boolean {
+/** Compares whole runs, because two bugs can break the same check at the same seed, and even share a fingerprint. */
+function holdsRun(file: string, failure: Failure): boolean {
+  const saved = tryReadFailureFile(file);
+  return saved !== undefined && isDeepStrictEqual(identityOf(saved), identityOf(failure));
+}
+
+/** Returns the parts that tell one run from another, as a file would store them. */
+function identityOf(failure: Failure): unknown[] {
+  const { seed, plan, fingerprint, violation } = JSON.parse(formatFailure(failure)) as Failure;
+  return [seed, plan, fingerprint, titleOf(violation), violation.seen];
+}
+
+/** Returns undefined unless the path is a valid failure file. */
+export function tryReadFailureFile(file: string): Failure | undefined {
   try {
-    const saved = readFailureFile(file);
-    const isSameViolation = titleOf(saved.violation) === titleOf(violation) && saved.violation.seen === violation.seen;
-    return saved.fingerprint === fingerprint && isSameViolation;
+    return isFile(file) ? readFailureFile(file) : undefined;
   } catch (error) {
-    if (error instanceof InputFileError) return false;
+    if (error instanceof InputFileError) return undefined;
     throw error;
   }
 }

@@ -1,24 +1,27 @@
 /** Finds the shrunk failures saved in a directory. They are replayed before new seeds, so fixed bugs stay fixed. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { readFailureFile, SHRUNK_ENDING, shrunkFileOf } from './failure-file.ts';
-import { InputFileError } from './versioned-file.ts';
+import { SHRUNK_ENDING, shrunkFileOf, tryReadFailureFile } from './failure-file.ts';
 
-/**
- * Returns the scenario's saved failure files, plus any unreadable ones. Failures caused by known bugs are excluded,
- * because those bugs are deliberate.
- */
-export function findSavedFailures(directory: string, scenario: string): string[] {
-  return shrunkFilesIn(directory).filter((file) => (scenarioOf(file) ?? scenario) === scenario);
+interface SavedFile {
+  readonly file: string;
+  /** Undefined if the file can't be read. */
+  readonly scenario: string | undefined;
+  readonly isShrunk: boolean;
 }
 
-/** Returns the saved failure files, grouped by scenario name. */
+/** Returns the scenario's shrunk failure files, plus any unreadable ones. */
+export function findSavedFailures(directory: string, scenario: string): string[] {
+  return savedFilesIn(directory)
+    .filter((saved) => saved.isShrunk && (saved.scenario ?? scenario) === scenario)
+    .map(({ file }) => file);
+}
+
+/** Returns the shrunk failure files, grouped by scenario name. */
 export function groupSavedFailures(directory: string): Map<string, string[]> {
   const groups = new Map<string, string[]>();
-  for (const file of shrunkFilesIn(directory)) {
-    const name = scenarioOf(file);
-    if (typeof name === 'string') groups.set(name, [...(groups.get(name) ?? []), file]);
-  }
+  for (const { file, scenario, isShrunk } of savedFilesIn(directory))
+    if (isShrunk && scenario !== undefined) groups.set(scenario, [...(groups.get(scenario) ?? []), file]);
   return groups;
 }
 
@@ -27,32 +30,28 @@ export function groupSavedFailures(directory: string): Map<string, string[]> {
  * save hundreds of them for a single bug.
  */
 export function findUnshrunkFailures(directory: string, scenario: string): string[] {
-  return filesIn(directory).filter(
-    (file) =>
-      file.endsWith('.json') &&
-      !file.endsWith(SHRUNK_ENDING) &&
-      !fs.existsSync(shrunkFileOf(file)) &&
-      scenarioOf(file) === scenario,
-  );
+  return savedFilesIn(directory)
+    .filter((saved) => !saved.isShrunk && saved.scenario === scenario && !fs.existsSync(shrunkFileOf(saved.file)))
+    .map(({ file }) => file);
 }
 
-function shrunkFilesIn(directory: string): string[] {
-  return filesIn(directory).filter((file) => file.endsWith(SHRUNK_ENDING));
-}
-
-function filesIn(directory: string): string[] {
+/**
+ * Lists the JSON files in a directory and its subdirectories, so that a file stays a test if the user moves or renames
+ * it. Failures caused by known bugs are excluded, because those bugs are deliberate.
+ */
+function savedFilesIn(directory: string): SavedFile[] {
   if (!fs.existsSync(directory)) return [];
-  const names = fs.readdirSync(directory).sort();
-  return names.map((name) => path.join(directory, name));
-}
-
-/** Returns the file's scenario name, false if it uses a known bug, or undefined if it can't be read. */
-function scenarioOf(file: string): string | false | undefined {
-  try {
-    const failure = readFailureFile(file);
-    return failure.options.bug === null && failure.scenario;
-  } catch (error) {
-    if (error instanceof InputFileError) return undefined;
-    throw error;
-  }
+  const names = fs
+    .readdirSync(directory, { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.json'));
+  return names.sort().flatMap((name) => {
+    const file = path.join(directory, name);
+    const failure = tryReadFailureFile(file);
+    if (failure !== undefined && failure.options.bug !== null) return [];
+    return {
+      file,
+      scenario: failure?.scenario,
+      isShrunk: failure?.foundIn !== undefined || name.endsWith(SHRUNK_ENDING),
+    };
+  });
 }

@@ -8,6 +8,7 @@ import { maskPrivateValues } from '@barksim/wire';
 import type { CampaignReport, CampaignReporter } from '../../output/campaign-report.ts';
 import { describeCommit } from '../../output/commit-text.ts';
 import { writeOrWarn } from '../../output/out-directory.ts';
+import { describeOutdated } from '../../output/replay-text.ts';
 import type { Terminal } from '../../output/terminal.ts';
 import { describeRefusals } from '../../output/tested-text.ts';
 import { findingsOf, type CampaignFinding } from './campaign-findings.ts';
@@ -22,21 +23,23 @@ export const githubReporter: CampaignReporter = {
     const findings = findingsOf(terminal, report);
     writeSummary(terminal, summaryOf(terminal, report, findings));
     const commit = report.commit === undefined ? [] : [`Found at ${describeCommit(report.commit)}.`];
-    return findings
-      .slice(0, MAX_ANNOTATIONS)
-      .map(({ name, summary, story = [], command }) => {
-        const reproduce = command === undefined ? [] : [`Reproduce: ${command}`];
-        const lines = [summary, ...story, ...describeRefusals(report.result.coverage), ...commit, ...reproduce];
-        return annotation(`${report.result.scenario}: ${name}`, lines.join('\n'));
-      })
-      .join('\n');
+    const { scenario, coverage } = report.result;
+    const errors = findings.slice(0, MAX_ANNOTATIONS).map(({ name, summary, story = [], command }) => {
+      const reproduce = command === undefined ? [] : [`Reproduce: ${command}`];
+      const lines = [summary, ...story, ...describeRefusals(coverage), ...commit, ...reproduce];
+      return annotation('error', `${scenario}: ${name}`, lines.join('\n'));
+    });
+    const warnings = report.saved
+      .filter(({ isOutdated }) => isOutdated)
+      .map(({ savedFile }) => annotation('warning', `${scenario}: outdated file`, describeOutdated(savedFile)));
+    return [...errors, ...warnings].join('\n');
   },
-  reportError: (scenario, message) => annotation(scenario, message),
+  reportError: (scenario, message) => annotation('error', scenario, message),
 };
 
-function annotation(title: string, message: string): string {
+function annotation(level: 'error' | 'warning', title: string, message: string): string {
   const escapedTitle = escapeData(title).replaceAll(':', '%3A').replaceAll(',', '%2C');
-  return `::error title=${escapedTitle}::${escapeData(message)}`;
+  return `::${level} title=${escapedTitle}::${escapeData(message)}`;
 }
 
 function escapeData(text: string): string {

@@ -42,7 +42,6 @@ import { checkCodeCoverage } from '../../output/code-coverage.ts';
 import { brokenSeedLine, replayLine, shrinkLine } from '../../output/command-lines.ts';
 import { checkOutDirectory, saveFailure, writeOrWarn } from '../../output/out-directory.ts';
 import { createProgress, withProgress, withRunProgress } from '../../output/progress.ts';
-import { describeOutdated } from '../../output/replay-text.ts';
 import { printError, printHarnessError, printProblem } from '../../output/terminal.ts';
 import { isUnknownScenario, type Catalog } from '../../project/catalog.ts';
 import { currentCommit } from '../../project/commit.ts';
@@ -273,12 +272,12 @@ async function replaySaved({ terminal, scenario, catalogUrl, failures, args }: F
   const limits = { catalogUrl, limitMillis: args['seed-time'] };
   const saved: SavedFailure[] = [];
   for (const file of findSavedFailures(failures, scenario.name)) {
-    const { replay, similar, isOutdated } = await replaySavedFile(scenario, file, (run, work) =>
+    const { replay, similar, isOutdated, warning } = await replaySavedFile(scenario, file, (run, work) =>
       runLimited({ ...run, ...limits }, work),
     );
     if (replay.divergence !== undefined)
       throw new DivergenceError(`two replays of ${file} differ. To see how: ${replayLine(terminal, file)}`);
-    if (isOutdated) printError(terminal, printable(`barksim: ${describeOutdated(file)}`));
+    if (warning !== undefined) printError(terminal, printable(`barksim: ${warning}`));
     const similarFile = similar && saveFailure(terminal, path.dirname(file), similar.failure);
     const failure = similar?.failure ?? replay.failure;
     saved.push({ savedFile: file, file: similarFile ?? file, failure, isSimilar: similar !== undefined, isOutdated });

@@ -3,7 +3,6 @@ import path from 'node:path';
 import { performance } from 'node:perf_hooks';
 import type { InferredOptionTypes } from 'yargs';
 import { payloadDescriberOf, replayWithBreak, targetOfFailure } from '@barksim/debugger';
-import { SHRUNK_ENDING } from '@barksim/fuzzer';
 import { asHarnessError, UsageError } from '@barksim/project';
 import { callFromEventLoop, replayOptions, type Failure, type Scenario } from '@barksim/sim-core';
 import { isCaptureFolder } from '../../cli/capture-folder.ts';
@@ -47,7 +46,7 @@ const OPTIONS = {
   renew: {
     type: 'boolean',
     conflicts: ['out'],
-    describe: 'If the bug reproduces, mark the file as current and keep any new run too',
+    describe: 'Mark the file as current if it still fails, or save a similar run that does',
   },
   trace: TRACE_OPTION,
   notes: NOTES_OPTION,
@@ -110,8 +109,8 @@ async function replay(terminal: Terminal, read: FailureWithScenario, args: Repla
     .finally(() => narration?.print(terminal, saved));
   const { replay: replayed, similar, similarCount } = searched;
   const other = similar && (await saveSimilar(terminal, scenario, similar.failure, args));
-  const hasRegressionTest = replayed.outcome === 'reproduced' || other?.file?.endsWith(SHRUNK_ENDING) === true;
-  const isRenewed = args.renew === true ? hasRegressionTest : undefined;
+  // A similar run doesn't count, because it may show another bug.
+  const isRenewed = args.renew === true ? replayed.outcome === 'reproduced' : undefined;
   if (isRenewed === true) renewFile(file);
   const report = { saved: failure, file, replay: replayed, commit: currentCommit(), other, similarCount, isRenewed };
   if (args.json === true) printJson(terminal, replayAsJson(report, Math.round(performance.now() - startedAt)));

@@ -45,6 +45,7 @@ describe('shrink', () => {
     const later = parsed(await barksim(['shrink', file, '--max-events', '1', '--json'])).file;
     expect(later).toBe(file.replace('.json', '.2.small.json'));
     expect(readProjectFile(earlier)).toBe(before);
+    expect(readProjectFile(later.replace('.small', ''))).toBe(readProjectFile(file));
   });
 
   it('says that it was interrupted and how to continue', async () => {
