@@ -193,6 +193,10 @@ const sentBefore = (node: RaftNode): number[] =>
   node.sentTo(1, 'append-entries').map(({ prevLogIndex }) => prevLogIndex);
 
 describe('the limit on unacknowledged messages (`Inflights` in etcd)', () => {
+  it('cannot be turned off', () => {
+    expect(() => leadingWithWindow(0)).toThrow('must be at least 1');
+  });
+
   it('holds messages back until an ack arrives, which frees all earlier messages too', () => {
     const node = leadingWithWindow(2);
     node.receive(1, accepted(2, 0, 0));

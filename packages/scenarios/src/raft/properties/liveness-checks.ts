@@ -21,7 +21,7 @@ export interface Repetition {
   sinceMicros: Micros;
 }
 
-/** The most that a follower has had of a snapshot from the leader of `term`. */
+/** The highest snapshot offset that a follower has acknowledged in `term`. */
 export interface SnapshotProgress {
   term: number;
   offset: number;
