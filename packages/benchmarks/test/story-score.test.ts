@@ -14,6 +14,7 @@ it.each<[string, Score, boolean]>([
   ['a few more misses', [170, 152, 126, 25], false],
   ['no misses', [170, 170, 170, 25], false],
   ['many more misses', [170, 135, 130, 25], true],
+  ['much longer stories', [170, 160, 135, 35], true],
   ['many more wrong marks', [170, 160, 100, 25], true],
 ])('a score with %s, %j, is worse: %s', (_what, now, expected) => {
   expect(isWorse(now, [170, 160, 135, 25])).toBe(expected);

@@ -6,7 +6,8 @@ import type { Verdict } from './wrong-events.ts';
 export type Score = readonly [failures: number, shown: number, inFocus: number, medianLines: number];
 
 /** Other seeds give other stories, so a rate may drop by this many standard errors before it counts as worse. */
-const TOLERANCE = 3;
+const TOLERANCE = 2;
+const MAX_GROWTH = 1.25;
 
 export function scoreOf(verdicts: readonly Verdict[]): Score {
   const shown = verdicts.filter(({ isShown }) => isShown);
@@ -14,8 +15,9 @@ export function scoreOf(verdicts: readonly Verdict[]): Score {
   return [verdicts.length, shown.length, inFocus.length, median(verdicts.map(({ lines }) => lines))];
 }
 
-/** Whether fewer stories show or mark the mistake than chance explains, according to a two-proportion z-test. */
+/** Whether stories are much longer, or show or mark the mistake less often according to a two-proportion z-test. */
 export function isWorse(now: Score, before: Score): boolean {
+  if (now[3] > MAX_GROWTH * before[3]) return true;
   return ([1, 2] as const).some((column) => {
     const pooled = (now[column] + before[column]) / (now[0] + before[0]);
     const standardError = Math.sqrt(pooled * (1 - pooled) * (1 / now[0] + 1 / before[0]));
