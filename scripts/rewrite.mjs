@@ -80,6 +80,12 @@ async function runStep({ name, updates, line }, env, signal) {
   return { hasSucceeded, lines };
 }
 
+function affectedSteps() {
+  if (!changesOnlyBuiltIns(root)) return STEPS.map(({ name }) => name);
+  console.log("Only Raft and BarkFS differ from origin/HEAD, so the steps that don't run them are skipped.");
+  return STEPS.filter(({ usesBuiltIns }) => usesBuiltIns).map(({ name }) => name);
+}
+
 /** @param {readonly string[]} chosen the steps that the user has named, if any */
 async function rewrite(chosen) {
   const env = await createEnvironment();
@@ -90,11 +96,7 @@ async function rewrite(chosen) {
   const progress = new Progress(root);
   const { complete } = progress;
   if (complete.length > 0) console.log(`Resuming. Already done: ${complete.join(', ')}.`);
-  else if (chosen.length === 0 && changesOnlyBuiltIns(root)) {
-    complete.push(...STEPS.filter(({ usesBuiltIns }) => !usesBuiltIns).map(({ name }) => name));
-    console.log(`Only Raft and BarkFS differ from origin/HEAD. Skipping: ${complete.join(', ')}.`);
-  }
-  const names = chosen.length > 0 ? chosen : STEPS.map(({ name }) => name);
+  const names = chosen.length > 0 ? chosen : affectedSteps();
   const remaining = () => STEPS.filter(({ name }) => names.includes(name) && !complete.includes(name));
 
   /** @type {string[]} */

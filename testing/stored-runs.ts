@@ -10,7 +10,7 @@ import type { TestContext } from 'vitest';
 import { isUpdatingSnapshots } from './test-kit.ts';
 
 /**
- * A stored run's purpose, and the search for its replacement. Only claim that some run shows a thing. To check that
+ * A stored run's purpose, and the search for its replacement. A claim says that something can happen. To check that
  * something never happens, use a script, because a search would skip the runs in which it does.
  */
 export interface Claim<Run> {

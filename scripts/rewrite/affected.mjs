@@ -3,8 +3,13 @@
 import { spawnSync } from 'node:child_process';
 
 const BUILT_INS = /^packages\/(barkfs-nodes|scenarios)\//;
-/** No step reads these pages, except those that run for Raft and BarkFS anyway. */
-const OTHER_PAGES = /^docs\/(internals|reference)\//;
+/** The files that such a change, or its rewrite, usually touches too. */
+const COMPANIONS = [
+  /^CHANGELOG\.md$/,
+  /^docs\/(internals|reference|gallery)\//,
+  /^docs\/guides\/raft-servers\.md$/,
+  /\/known-harm\.json$/,
+];
 
 /**
  * Compares the checkout with the upstream branch, whose stored runs are current because it has passed CI. Returns false
@@ -17,6 +22,7 @@ export function changesOnlyBuiltIns(root) {
   const tracked = git('diff', '--name-only', '--no-renames', '--merge-base', 'origin/HEAD');
   if (tracked.status !== 0) return false;
   const untracked = git('ls-files', '--others', '--exclude-standard');
-  const changed = `${tracked.stdout}${untracked.stdout}`.match(/.+/g)?.filter((file) => !OTHER_PAGES.test(file)) ?? [];
+  const files = `${tracked.stdout}${untracked.stdout}`.match(/.+/g) ?? [];
+  const changed = files.filter((file) => !COMPANIONS.some((pattern) => pattern.test(file)));
   return changed.length > 0 && changed.every((file) => BUILT_INS.test(file));
 }

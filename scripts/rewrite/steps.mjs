@@ -58,7 +58,6 @@ export const STEPS = [
       'barksim/test/docs/guides-services.long.test.ts',
       'barksim/test/docs/guides-others.long.test.ts',
     ),
-    after: ['service-zoo'],
   },
   {
     name: 'course',
@@ -106,8 +105,9 @@ export const STEPS = [
   },
   {
     name: 'built-ins',
-    updates: "the output in the guides about Raft, and the seeds in BarkFS's tests",
+    updates: "the output in the README and the guides about Raft, and the seeds in BarkFS's tests",
     line: tests('barksim/test/docs/guides-raft.long.test.ts', 'scenarios/test/barkfs/properties.test.ts'),
+    after: ['service-zoo'],
     usesBuiltIns: true,
   },
 ];

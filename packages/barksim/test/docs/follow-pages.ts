@@ -309,8 +309,8 @@ async function tryFrontPage(text: string): Promise<void> {
 const TOPICS = {
   databases: /databases|your-service/,
   clusters: /etcd|raft-in-go/,
-  raft: /raft/,
-  services: /README|quick-start|node-services|failures|debugging|durability/,
+  raft: /README|raft/,
+  services: /quick-start|node-services|failures|debugging|durability/,
   others: /./,
 };
 
