@@ -33,12 +33,14 @@ it('finds shrunk failures and unreadable files, but skips failures caused by kno
   expect(findSavedFailures(path.join(directory, 'missing'), 'shop')).toEqual([]);
 });
 
-it('finds a shrunk failure that the user has renamed and moved', () => {
+it('finds a shrunk failure that the user has renamed and moved, even once it is damaged', () => {
   const folder = path.join(workingDirectory(), 'shop');
   const shrunk = { ...failure, options: { ...failure.options, bug: null }, foundIn: { events: 100 } };
   const file = replaceFailureFile(path.join(folder, 'charged-twice.json'), shrunk);
   expect(findSavedFailures(workingDirectory(), failure.scenario)).toEqual([file]);
   expect(findUnshrunkFailures(workingDirectory(), failure.scenario)).toEqual([]);
+  fs.appendFileSync(file, '>>>>>>> a merge conflict');
+  expect(findSavedFailures(workingDirectory(), failure.scenario)).toEqual([file]);
 });
 
 describe('the settings in a failure file', () => {

@@ -42,7 +42,7 @@ function simTestOf(add: TestAPI | TestAPI['only'], addGroup: SuiteAPI | SuiteAPI
     const saved = savedFailuresOf({ scenario, options });
     let isFixed = true;
     const addSaved = (file: string): void => {
-      const ownName = `failure ${path.basename(file, path.extname(file))}`;
+      const ownName = `failure ${path.relative(options.failures, file).replace(/\.json$/, '')}`;
       addTest(ownName, { timeout: 0 }, async ({ task }) => {
         const howToRepeat = (): string => commandOf(task, `${name} ${ownName}`);
         try {

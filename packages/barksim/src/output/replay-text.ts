@@ -30,7 +30,7 @@ export function describeReplay(
 ): string {
   const { replay, file, other } = report;
   const shown = other?.failure ?? replay.failure;
-  const sentences = `${verdictOf(report)}${describeRepeats(replay)}${describeUnmatched(replay)}${describeIdle(report)}`;
+  const sentences = `${verdictOf(report)}${describeRepeats(replay)}${describeUnmatched(replay)}`;
   const verdict = [
     terminal.style.strong(wrapped(printable(sentences), terminal.width)),
     ...describeOtherCode(terminal, report),
@@ -68,7 +68,7 @@ function describeRenewal(terminal: Terminal, report: ReplayReport): string[] {
   const { isRenewed, other } = report;
   const command = `${replayLine(terminal, report.file)} --renew`;
   if (isRenewed === true) return ['Renewed: the file is marked as current.'];
-  if (isRenewed === false && other?.file !== undefined)
+  if (isRenewed === false && other?.file !== undefined && other.failure.foundIn !== undefined)
     return [`If this is the same bug, commit ${printable(other.file)} and delete the old file.`];
   // Files with a known bug never become regression tests.
   const mayKeep = other?.failure.options.bug === null;
@@ -106,10 +106,8 @@ function describeUnmatched({ report: { unmatchedInterventions: names } }: Replay
 }
 
 /** Points out that none of the saved faults had an effect, for example because the call that they target is gone. */
-function describeIdle({ saved, replay: { failure, report }, other }: ReplayReport): string {
-  const { faults } = saved.plan;
-  if (failure !== undefined || other !== undefined || faults.length === 0) return '';
-  if (faults.some(({ kind }) => `effect/${kind}` in report.coverage)) return '';
+function describeIdle({ plan: { faults } }: Failure, { coverage }: Replay['report']): string {
+  if (faults.length === 0 || faults.some(({ kind }) => `effect/${kind}` in coverage)) return '';
   return ' The saved faults had no effect this time. If your change only dodges them, fuzz to find the bug again.';
 }
 
@@ -140,14 +138,13 @@ function verdictOf(result: Pick<ReplayReport, 'saved' | 'replay' | 'other' | 'si
     case 'nondeterministic':
       return 'Nondeterministic: two replays of the same file differ.';
     case 'outdated':
-    case 'not-reproduced':
+    case 'not-reproduced': {
       if (report.remarks.some(({ title }) => coversTitle(title, property)))
         return `Accepted: ${property} still occurs, but this scenario accepts it or only warns about it.`;
       if (saved.plan.sharedSeed !== undefined) return describePass(saved, 'against new serial runs');
-      return describePass(
-        saved,
-        similarCount === 0 ? 'in the saved run' : `in ${counted(similarCount, 'similar run')}`,
-      );
+      const where = similarCount === 0 ? 'in the saved run' : `in ${counted(similarCount, 'similar run')}`;
+      return describePass(saved, where) + describeIdle(saved, report);
+    }
   }
 }
 

@@ -9,6 +9,7 @@ import { describeFileError, temporaryName } from '@barksim/fuzzer';
 import { UsageError } from '@barksim/project';
 import { toPlainJson, type TraceLine } from '@barksim/sim-core';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
+import { checkWritable } from './out-directory.ts';
 import { printError, type Terminal } from './terminal.ts';
 
 const BUFFERED_CHARACTERS = 64 * 1024;
@@ -24,6 +25,7 @@ export class TraceFile {
   /** Throws UsageError if the file cannot be created. */
   constructor(target: string) {
     this.#target = target;
+    checkWritable('--trace', target);
     try {
       this.unfinished = temporaryName(target);
       this.#descriptor = fs.openSync(this.unfinished ?? target, 'w');

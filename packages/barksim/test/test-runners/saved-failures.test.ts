@@ -281,10 +281,11 @@ export default defineScenario({
       expect(readFailureFile(file)).toEqual(before);
     });
 
-    it('does not let a report overwrite the file', SLOW, async () => {
+    it('does not let a report or a trace overwrite the file', SLOW, async () => {
       const file = await failAndChangeTo(FIXED);
       const refused = { status: 2, stderr: expect.stringContaining('it is a saved failure') };
       expect(await barksim(['fuzz', 'dice', '--reporter', `json=${file}`])).toMatchObject(refused);
+      expect(await barksim(['replay', file, '--trace', file])).toMatchObject(refused);
     });
 
     it('reports that another check fails instead', SLOW, async () => {

@@ -16,6 +16,14 @@ export function shrunkFileOf(original: string): string {
 }
 
 /**
+ * Whether a file holds a shrunk failure, even if the user has renamed it. This doesn't parse the file, so a damaged one
+ * still counts, and a large one costs little.
+ */
+export function isShrunkFile(file: string): boolean {
+  return file.endsWith(SHRUNK_ENDING) || (isFile(file) && fs.readFileSync(file).includes('"foundIn":'));
+}
+
+/**
  * Writes a failure file atomically and returns its path. Creates the directory if needed, and only overwrites a file
  * for the same run. If another run has the name, the new file gets a number, as in `shop.seed-4.2.json`.
  *
@@ -35,10 +43,11 @@ export function writeFailureFile(directory: string, failure: Failure): string {
  * needs a number, it also gets a copy of the unshrunk file with that number, because commands pair the two by name.
  */
 export function writeShrunkFailure(source: string, shrunk: Failure): string {
-  const original = source.replace(/\.small\.json$/, '.json');
+  const original = source.endsWith(SHRUNK_ENDING) ? `${source.slice(0, -SHRUNK_ENDING.length)}.json` : source;
   const isFree = (name: string): boolean => (name === original ? !isFile(shrunkFileOf(name)) : isUnused(name));
   const file = firstName(original, (name) => isFree(name) || holdsRun(shrunkFileOf(name), shrunk));
-  if (isFile(original) && !isFile(file)) writeWithDirectory(file, fs.readFileSync(original, 'utf8'));
+  const needsCopy = !isFile(file) && isFile(original) && !isShrunkFile(original);
+  if (needsCopy) writeWithDirectory(file, fs.readFileSync(original, 'utf8'));
   return replaceFailureFile(shrunkFileOf(file), shrunk);
 }
 

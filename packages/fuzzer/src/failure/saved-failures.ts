@@ -1,27 +1,23 @@
 /** Finds the shrunk failures saved in a directory. They are replayed before new seeds, so fixed bugs stay fixed. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { SHRUNK_ENDING, shrunkFileOf, tryReadFailureFile } from './failure-file.ts';
+import { isShrunkFile, shrunkFileOf, tryReadFailureFile } from './failure-file.ts';
 
-interface SavedFile {
-  readonly file: string;
-  /** Undefined if the file can't be read. */
-  readonly scenario: string | undefined;
-  readonly isShrunk: boolean;
-}
-
-/** Returns the scenario's shrunk failure files, plus any unreadable ones. */
+/**
+ * Returns the scenario's saved failure files, plus any unreadable ones. Failures caused by known bugs are excluded,
+ * because those bugs are deliberate.
+ */
 export function findSavedFailures(directory: string, scenario: string): string[] {
-  return savedFilesIn(directory)
-    .filter((saved) => saved.isShrunk && (saved.scenario ?? scenario) === scenario)
-    .map(({ file }) => file);
+  return filesIn(directory).filter((file) => isShrunkFile(file) && (scenarioOf(file) ?? scenario) === scenario);
 }
 
-/** Returns the shrunk failure files, grouped by scenario name. */
+/** Returns the saved failure files, grouped by scenario name. */
 export function groupSavedFailures(directory: string): Map<string, string[]> {
   const groups = new Map<string, string[]>();
-  for (const { file, scenario, isShrunk } of savedFilesIn(directory))
-    if (isShrunk && scenario !== undefined) groups.set(scenario, [...(groups.get(scenario) ?? []), file]);
+  for (const file of filesIn(directory).filter(isShrunkFile)) {
+    const name = scenarioOf(file);
+    if (typeof name === 'string') groups.set(name, [...(groups.get(name) ?? []), file]);
+  }
   return groups;
 }
 
@@ -30,28 +26,20 @@ export function groupSavedFailures(directory: string): Map<string, string[]> {
  * save hundreds of them for a single bug.
  */
 export function findUnshrunkFailures(directory: string, scenario: string): string[] {
-  return savedFilesIn(directory)
-    .filter((saved) => !saved.isShrunk && saved.scenario === scenario && !fs.existsSync(shrunkFileOf(saved.file)))
-    .map(({ file }) => file);
+  return filesIn(directory).filter(
+    (file) => !isShrunkFile(file) && !fs.existsSync(shrunkFileOf(file)) && scenarioOf(file) === scenario,
+  );
 }
 
-/**
- * Lists the JSON files in a directory and its subdirectories, so that a file stays a test if the user moves or renames
- * it. Failures caused by known bugs are excluded, because those bugs are deliberate.
- */
-function savedFilesIn(directory: string): SavedFile[] {
+/** Lists the JSON files in a directory, including its subdirectories. */
+function filesIn(directory: string): string[] {
   if (!fs.existsSync(directory)) return [];
-  const names = fs
-    .readdirSync(directory, { recursive: true, encoding: 'utf8' })
-    .filter((name) => name.endsWith('.json'));
-  return names.sort().flatMap((name) => {
-    const file = path.join(directory, name);
-    const failure = tryReadFailureFile(file);
-    if (failure !== undefined && failure.options.bug !== null) return [];
-    return {
-      file,
-      scenario: failure?.scenario,
-      isShrunk: failure?.foundIn !== undefined || name.endsWith(SHRUNK_ENDING),
-    };
-  });
+  const names = fs.readdirSync(directory, { recursive: true, encoding: 'utf8' }).sort();
+  return names.filter((name) => name.endsWith('.json')).map((name) => path.join(directory, name));
+}
+
+/** Returns the file's scenario name, false if it uses a known bug, or undefined if it can't be read. */
+function scenarioOf(file: string): string | false | undefined {
+  const failure = tryReadFailureFile(file);
+  return failure && failure.options.bug === null && failure.scenario;
 }
