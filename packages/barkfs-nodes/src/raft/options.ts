@@ -18,7 +18,7 @@ export interface RaftOptions {
   readonly maxEntriesPerMessage: number;
   /** Maximum number of entries sent to a follower beyond its `matchIndex`. */
   readonly maxInflightEntries: number;
-  /** Maximum number of unacknowledged, non-empty append messages per follower, as in etcd. At least 1. */
+  /** Maximum number of unacknowledged, non-empty append messages per follower, as in etcd. 0 means no limit. */
   readonly maxInflightMessages: number;
   /** A leader ignores client requests while this many entries are uncommitted. */
   readonly maxUncommittedEntries: number;

@@ -71,8 +71,6 @@ function start(core: RaftCore, host: RaftHost, options: RaftOptions): RaftState 
       "raft: readMode 'lease' needs checkQuorum, or a new leader could be elected while a lease is still valid",
     );
   }
-  if (options.maxInflightMessages < 1)
-    throw new Error('raft: maxInflightMessages must be at least 1, or a leader could never send an entry');
   const isRetired = options.requiresIdentity && !core.rules.isOwnDisk(readIdentity(core, host), host.id);
   if (isRetired) {
     host.probe.sometimes('raft/retired-without-disk');

@@ -85,7 +85,7 @@ function sendFrom(core: RaftCore, state: RaftState, peer: NodeId, limit: number,
   });
   if (state.mode[peer] === 'replicate') {
     state.nextIndex[peer] = prevLogIndex + 1 + count;
-    if (count > 0) state.inflight[peer]!.push(prevLogIndex + count);
+    if (count > 0 && state.options.maxInflightMessages > 0) state.inflight[peer]!.push(prevLogIndex + count);
   }
   return true;
 }

@@ -108,7 +108,7 @@ export interface RaftState<Machine = any, Leader = any> {
   nextIndex: number[];
   matchIndex: number[];
   mode: ReplicationMode[];
-  /** Leader: last index of each unacknowledged message, per node. */
+  /** Leader: last index of each unacknowledged message, per node. Used only with `maxInflightMessages`. */
   inflight: number[][];
   /** Leader: each node's `matchIndex` at the last heartbeat. If it hasn't moved, messages may have been lost. */
   matchAtHeartbeat: number[];

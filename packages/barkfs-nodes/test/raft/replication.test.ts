@@ -193,8 +193,11 @@ const sentBefore = (node: RaftNode): number[] =>
   node.sentTo(1, 'append-entries').map(({ prevLogIndex }) => prevLogIndex);
 
 describe('the limit on unacknowledged messages (`Inflights` in etcd)', () => {
-  it('cannot be turned off', () => {
-    expect(() => leadingWithWindow(0)).toThrow('must be at least 1');
+  it('is off if it is 0', () => {
+    const node = leadingWithWindow(0);
+    node.receive(1, accepted(2, 0, 0));
+    expect(sentBefore(node)).toEqual([0, 1, 2, 3, 4]);
+    expect(node.state.inflight[1]).toEqual([]);
   });
 
   it('holds messages back until an ack arrives, which frees all earlier messages too', () => {

@@ -98,8 +98,6 @@ export function raftServers<State extends object, Operation extends Typed = any>
   checkMachine(machine);
   checkOverrides({ group, ...given }, { group: 'server', ...pickOptions({}) }, 'raftServers()');
   const options = { ...SAFE_DEFAULTS, ...pickOptions(given) };
-  for (const name of ['maxEntriesPerMessage', 'maxInflightMessages'] as const)
-    s.checkValue(options[name], s.integer(1), `${name} in raftServers()`);
   const serverProgram = (ids: readonly NodeId[], run: Execute): AnyProgram => {
     const program = makeRaftProgram(undefined, { machine: replicated(machine, run) });
     const placed = { ...options, firstNode: ids[0] ?? 0, clusterSize: (ids.at(-1) ?? -1) + 1 };

@@ -168,7 +168,6 @@ describe('bad input', () => {
     expect(() => raftServers(STORE, { clusterSize: 3 } as never)).toThrow("unknown option 'clusterSize'");
     expect(() => raftServers(STORE, { heartbeatMicro: 3 } as never)).toThrow('did you mean heartbeatMicros?');
     expect(() => raftServers(STORE, { trailingEntries: -1 })).toThrow('is -1; expected an integer >= 0');
-    expect(() => raftServers(STORE, { maxInflightMessages: 0 })).toThrow('is 0; expected an integer >= 1');
     expect(() => violationOf(scenarioOf({}, () => ({ type: 'toString' }) as never))).toThrow('put, get, size');
     const misplaced = defineScenario({ name: 'store', nodes: { n: [3, raftServers(STORE)] } });
     expect(() => violationOf(misplaced)).toThrow("Name the server group 'server'");

@@ -67,7 +67,8 @@ export function initializeProgress(state: RaftState, peer: NodeId, nextIndex: nu
 
 /** Whether the peer's window of unacknowledged messages is full (`Inflights` in etcd). */
 export function isWindowFull(state: RaftState, peer: NodeId): boolean {
-  return state.inflight[peer]!.length >= state.options.maxInflightMessages;
+  const { maxInflightMessages } = state.options;
+  return maxInflightMessages > 0 && state.inflight[peer]!.length >= maxInflightMessages;
 }
 
 /**

@@ -16,8 +16,6 @@ import {
 } from '../properties/property-names.ts';
 import { raftBug, type PlantedRaftBug } from './planted-raft-bug.ts';
 
-const NO_FLOW_CONTROL = { maxEntriesPerMessage: 1, maxInflightEntries: 1_000, maxInflightMessages: 1_000 };
-
 export const replicationBugs: readonly PlantedRaftBug[] = [
   raftBug({
     id: 'R13',
@@ -236,7 +234,12 @@ export const replicationBugs: readonly PlantedRaftBug[] = [
     source: "a textbook mutation of etcd's Inflights",
     expectedProperties: [PROGRESS],
     needs: [],
-    rules: { isWindowFull: (state, peer) => state.inflight[peer]!.length >= state.options.maxInflightMessages - 1 },
+    rules: {
+      isWindowFull(state, peer) {
+        const { maxInflightMessages } = state.options;
+        return maxInflightMessages > 0 && state.inflight[peer]!.length >= maxInflightMessages - 1;
+      },
+    },
   }),
   raftBug({
     id: 'R62',
@@ -244,10 +247,11 @@ export const replicationBugs: readonly PlantedRaftBug[] = [
     source: 'a resend storm in an earlier version of this Raft',
     expectedProperties: [BOUNDED_RESENDS],
     needs: ['partition', 'reordering'],
-    // Unlike R54, this leader replaces its limits instead of exceeding them, so only the wasted messages give it away.
+    // Unlike R54, this leader respects its own limits, so only the wasted messages give it away.
     wrap: (program) => ({
       ...program,
-      start: (host, options) => program.start(host, { ...options, ...NO_FLOW_CONTROL }),
+      start: (host, options) =>
+        program.start(host, { ...options, maxEntriesPerMessage: 1, maxInflightEntries: 1_000, maxInflightMessages: 0 }),
     }),
   }),
 ];

@@ -63,12 +63,12 @@ export function checkWindows({ node, state, sent, view, report }: RaftEvent): vo
   for (let peer = 0, rest = sent.entriesTo; rest !== 0; peer += 1, rest >>>= 1) {
     if ((rest & 1) === 0 || state.mode[peer] !== 'replicate') continue;
     const entries = state.nextIndex[peer]! - 1 - state.matchIndex[peer]!;
-    const messages = state.inflight[peer]!.length;
+    const messages = maxInflightMessages === 0 ? 0 : state.inflight[peer]!.length;
     if (entries <= maxInflightEntries && messages <= maxInflightMessages) continue;
-    const limits = `${maxInflightEntries} entries and ${maxInflightMessages} messages`;
+    const messageLimit = maxInflightMessages === 0 ? '' : ` and ${maxInflightMessages} messages`;
     report.violation(
       BOUNDED_WINDOW,
-      `${view.nameOf(node)} has at most ${limits} in flight to ${view.nameOf(peer)}`,
+      `${view.nameOf(node)} has at most ${maxInflightEntries} entries${messageLimit} in flight to ${view.nameOf(peer)}`,
       `it has ${entries} entries and ${messages} messages in flight`,
       [node, peer],
     );
