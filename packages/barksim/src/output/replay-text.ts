@@ -1,7 +1,7 @@
 /** Describes the replay of a failure, as text and as JSON. */
 import { describeFailure, printable, storyInLines, wrapped, type ReportOptions } from '@barksim/debugger';
 import type { Replay, ReplayOutcome } from '@barksim/fuzzer';
-import { counted, coversTitle, grouped, titleOf, type Commit, type Failure } from '@barksim/sim-core';
+import { counted, coversTitle, ENGINE_VERSION, grouped, titleOf, type Commit, type Failure } from '@barksim/sim-core';
 import { replayLine } from './command-lines.ts';
 import { checkoutLine, describeCommit } from './commit-text.ts';
 import type { Terminal } from './terminal.ts';
@@ -127,8 +127,10 @@ function verdictOf(result: Pick<ReplayReport, 'saved' | 'replay' | 'other' | 'si
         ? 'Reproduced: same violation, same event, same fingerprint.'
         : 'Reproduced: the same property fails at the same event, but the run has changed.';
     }
-    case 'different':
-      return `A different property fails: ${titleOf(found!)} instead of ${property}.`;
+    case 'different': {
+      const version = saved.engine === ENGINE_VERSION ? '' : ` The file was ${OTHER_VERSION}.`;
+      return `A different property fails: ${titleOf(found!)} instead of ${property}.${version}`;
+    }
     case 'unchecked':
       return describeUnchecked(saved);
     case 'inconclusive': {

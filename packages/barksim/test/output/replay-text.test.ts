@@ -20,7 +20,7 @@ it.each([
   [/at the same event, but the run has changed\. .* ran twice/, { isSameRun: false }, {}],
   [/at event 5 instead of 100\.$/, {}, { violations: [{ eventIndex: 5 }] }],
   [
-    /^A different property fails: sent instead of paid\.$/,
+    /^A different property fails: sent instead of paid\. The file was saved by another version of barksim\.$/,
     { outcome: 'different' },
     { violations: [{ property: 'sent' }] },
   ],
