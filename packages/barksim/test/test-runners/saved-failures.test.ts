@@ -285,7 +285,8 @@ export default defineScenario({
       const file = await failAndChangeTo(FIXED);
       const refused = { status: 2, stderr: expect.stringContaining('it is a saved failure') };
       expect(await barksim(['fuzz', 'dice', '--reporter', `json=${file}`])).toMatchObject(refused);
-      expect(await barksim(['replay', file, '--trace', file])).toMatchObject(refused);
+      fs.copyFileSync(path.resolve(workingDirectory(), file), path.join(workingDirectory(), 'copy.jsonl'));
+      expect(await barksim(['replay', file, '--trace', 'copy.jsonl'])).toMatchObject(refused);
     });
 
     it('reports that another check fails instead', SLOW, async () => {
