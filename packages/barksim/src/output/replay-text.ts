@@ -67,7 +67,10 @@ const OTHER_VERSION = 'saved by another version of barksim';
 function describeRenewal(terminal: Terminal, report: ReplayReport): string[] {
   const { isRenewed, other } = report;
   const command = `${replayLine(terminal, report.file)} --renew`;
-  if (isRenewed === true) return ['Renewed: the file is marked as current.'];
+  if (isRenewed === true) {
+    const doubt = report.replay.isSameRun ? [] : ['The run has changed, so check that the report shows the same bug.'];
+    return ['Renewed: the file is marked as current.', ...doubt];
+  }
   if (isRenewed === false && other?.file !== undefined && other.failure.foundIn !== undefined)
     return [`If this is the same bug, commit ${printable(other.file)} and delete the old file.`];
   // Files with a known bug never become regression tests.

@@ -59,7 +59,8 @@ export async function replaySavedFile(
   if (!passes || replay.outcome !== 'outdated') return { ...searched, isOutdated: false };
   if (!isRenewalRequested()) return { ...searched, isOutdated: true, warning: describeOutdated(file) };
   renewFile(file);
-  return { ...searched, isOutdated: false, warning: `marked ${file} as current, because BARKSIM_RENEW is set` };
+  const warning = `BARKSIM_RENEW marked ${file} as current, without checking that it would still catch its bug`;
+  return { ...searched, isOutdated: false, warning };
 }
 
 function isRenewalRequested(): boolean {
