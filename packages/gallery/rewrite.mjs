@@ -1,5 +1,5 @@
-// The gallery's step in `npm run rewrite`. It renews each failure file that no longer replays exactly, and updates the
-// entries' diagrams and the `<!-- run -->` and `<!-- try -->` sections of their pages.
+// The gallery's steps in `npm run rewrite`, for either `defects` or `incidents`. It renews each failure file that no
+// longer replays exactly, and updates the diagrams and the `<!-- run -->` and `<!-- try -->` sections of the pages.
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
@@ -143,7 +143,9 @@ step through the failing run.
 
 for (const { id } of resultOf('gallery').entries) {
   const isDefect = fs.existsSync(path.join(ENTRIES, id));
-  const pages = path.join(PAGES, isDefect ? 'defects' : 'incidents');
+  const section = isDefect ? 'defects' : 'incidents';
+  if (section !== process.argv[2]) continue;
+  const pages = path.join(PAGES, section);
   // File paths in stories are relative to the working directory.
   process.chdir(isDefect ? path.join(ENTRIES, id) : import.meta.dirname);
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-gallery-'));

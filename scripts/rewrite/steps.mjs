@@ -14,6 +14,7 @@
  */
 
 const VITEST = 'node node_modules/vitest/vitest.mjs run --update=all --testTimeout=0';
+const GALLERY = 'node packages/gallery/rewrite.mjs';
 
 /** @param {string[]} files relative to `packages/` */
 function tests(...files) {
@@ -81,8 +82,14 @@ export const STEPS = [
   },
   {
     name: 'gallery',
-    updates: "the gallery's failure files, diagrams and pages",
-    line: `${tests('scenarios/test/incidents.test.ts')} && node packages/gallery/rewrite.mjs 2>"$PROBLEMS"`,
+    updates: "the failure files, diagrams and pages for the gallery's defects",
+    line: `${GALLERY} defects 2>"$PROBLEMS"`,
+    after: ['reference'],
+  },
+  {
+    name: 'incidents',
+    updates: "the diagrams and pages for the gallery's incidents",
+    line: `${tests('scenarios/test/incidents.test.ts')} && ${GALLERY} incidents 2>"$PROBLEMS"`,
     after: ['reference'],
     usesBuiltIns: true,
   },
