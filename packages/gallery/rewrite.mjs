@@ -141,10 +141,13 @@ step through the failing run.
 [Scenario source](../../../packages/scenarios/src/incidents/${id}.ts) · [All entries](../README.md)`;
 }
 
+const wanted = process.argv[2];
+if (!['defects', 'incidents'].includes(wanted)) throw new Error('usage: rewrite.mjs defects|incidents');
+
 for (const { id } of resultOf('gallery').entries) {
   const isDefect = fs.existsSync(path.join(ENTRIES, id));
   const section = isDefect ? 'defects' : 'incidents';
-  if (section !== process.argv[2]) continue;
+  if (section !== wanted) continue;
   const pages = path.join(PAGES, section);
   // File paths in stories are relative to the working directory.
   process.chdir(isDefect ? path.join(ENTRIES, id) : import.meta.dirname);
