@@ -112,7 +112,8 @@ export class NodeRun implements Host {
 
   endSync(): void {
     this.disk.endSync();
-    for (const release of this.#awaitingSync.splice(0)) release();
+    // Actions that are added in the meantime wait for the next sync.
+    for (let left = this.#awaitingSync.length; left > 0; left -= 1) this.#awaitingSync.shift()!();
   }
 
   /** Discards the node's state, timers and unsynced writes, then reboots it. */
@@ -144,7 +145,7 @@ export class NodeRun implements Host {
   }
 
   sendWhenDurable(to: NodeId, message: Typed): void {
-    if (this.disk.isClean) this.send(to, message);
+    if (this.disk.isClean && this.#awaitingSync.length === 0) this.send(to, message);
     else this.#whenDurable(() => this.send(to, message));
   }
 

@@ -262,6 +262,29 @@ it('preserves message order only on lossless FIFO links', () => {
   expect(explore(scenario(true, 1)).report?.violations).toMatchObject([{ seen: '2 came first' }]);
 });
 
+it('keeps the order of sendWhenDurable messages, even if one is sent while the others are being released', () => {
+  const node = program({
+    start(node: Node<{ type: 'number'; value: number }>) {
+      if (node.name === 'node1') {
+        node.disk.cell('last').write(1);
+        node.whenDurable('saved');
+        node.sendWhenDurable(node.peers, { type: 'number', value: 1 });
+      }
+      return { values: [] as number[] };
+    },
+    timers: { saved: (_state, node) => node.sendWhenDurable(node.peers, { type: 'number', value: 2 }) },
+    on: { number: ({ values }, { value }) => void values.push(value) },
+  });
+  const scenario = defineScenario({
+    name: 'numbers',
+    nodes: { node: [2, node] },
+    faults: [],
+    network: { fifo: true, lossPpm: 0 },
+    checks: [always('numbers arrive in order', ({ node }) => node[1]!.state.values[0] !== 2 || '2 came first')],
+  });
+  expect(explore(scenario)).toMatchObject({ end: 'complete', violation: undefined });
+});
+
 it('refuses a property that remembers earlier states', () => {
   const scenario = defineScenario({
     name: 'remembering',

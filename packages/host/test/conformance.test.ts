@@ -124,6 +124,15 @@ const SCRIPTS: Readonly<Record<string, Script & { readonly sees: readonly unknow
     },
     sees: [1, 2, 3],
   },
+  'a notification handler cannot send ahead of the messages that awaited the same sync': {
+    start(host) {
+      host.disk.log('log').append(1);
+      host.whenDurable(the('durable'));
+      host.sendWhenDurable(0, the('first'));
+    },
+    on: (value, host, see) => (value === 'durable' ? host.sendWhenDurable(0, the(END)) : see(value)),
+    sees: ['first'],
+  },
   'a notification with nothing to sync still arrives after the handler': {
     start(host, see) {
       host.whenDurable(the(END));

@@ -60,10 +60,13 @@ export interface Host<Message extends Typed = Typed, Timer extends Typed = Typed
   send(to: NodeId, message: Message): void;
   /**
    * Sends a message once all of this node's earlier writes are durable, starting a sync if necessary. The message is
-   * dropped if the node crashes first.
+   * dropped if the node crashes first. These messages leave in the order of the calls, but `send` can overtake them.
    */
   sendWhenDurable(to: NodeId, message: Message): void;
-  /** Like `sendWhenDurable`, but calls `onTimer` with `timer` instead of sending a message. */
+  /**
+   * Like `sendWhenDurable`, but calls `onTimer` with `timer` instead of sending a message. If all writes are durable
+   * already, it fires like a timer with no delay.
+   */
   whenDurable(timer: Timer): void;
   /** Fires `timer` once, after `delay` on this node's monotonic clock. A crash cancels all timers. */
   after(delay: Micros, timer: Timer): TimerId;

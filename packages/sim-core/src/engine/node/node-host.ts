@@ -64,14 +64,15 @@ export class NodeHost implements Host {
   }
 
   sendWhenDurable(to: NodeId, message: Typed): void {
-    const disk = this.#node.disk;
-    if (disk.isClean) {
+    const { disk, awaitingSync } = this.#node;
+    // The disk can be clean while earlier messages are still queued, for example if their sync ended during a pause.
+    if (disk.isClean && awaitingSync.length === 0) {
       this.send(to, message);
       return;
     }
     const world = this.#world;
     const sealed = world.sealing === null ? message : world.sealing(message);
-    this.#node.awaitingSync.add(disk.writtenCount, world.checkReceiver(to), world.codes.message(sealed), sealed);
+    awaitingSync.add(disk.writtenCount, world.checkReceiver(to), world.codes.message(sealed), sealed);
     disk.sync();
   }
 

@@ -61,6 +61,22 @@ describe('sendWhenDurable', () => {
     expect(received(world, 1)[0]?.atMicros).toBe(1_710);
   });
 
+  it('does not overtake a message whose sync ended during a pause', () => {
+    const sender = inbox({ onTimer: (_state, _timer, host: Host) => host.sendWhenDurable(1, note('second')) });
+    const world = worldOf({
+      link: { ...link, fifo: true },
+      programs: [sender, inbox()],
+      faults: [{ kind: 'pause', at: 100, until: 3_000, nodes: [0] }],
+    });
+    const host = hostOf(world, 0);
+    host.disk.log('wal').append('a');
+    host.sendWhenDurable(1, note('first'));
+    // The timer is due before the sync ends, so it's also handled first after the pause.
+    host.after(500, { type: 'Tick' });
+    world.runUntil(10_000);
+    expect(notes(world, 1)).toEqual(['first', 'second']);
+  });
+
   it('rejects an unknown receiver immediately', () => {
     const host = hostOf(worldOf(), 0);
     host.disk.log('wal').append('a');
