@@ -17,6 +17,12 @@ it('replaces a symlink without changing or creating its target', () => {
   expect([fs.readFileSync(at('notes'), 'utf8'), fs.existsSync(at('missing'))]).toEqual(['mine', false]);
 });
 
+it.skipIf(process.platform === 'win32')('keeps the permissions of the file that it replaces', () => {
+  fs.writeFileSync(at('private'), 'old', { mode: 0o600 });
+  writeAtomically(at('private'), 'new');
+  expect(fs.statSync(at('private')).mode & 0o777).toBe(0o600);
+});
+
 it.skipIf(process.platform === 'win32')('writes to a descriptor that is redirected to a file', () => {
   const descriptor = fs.openSync(at('redirected'), 'w');
   writeAtomically(`/dev/fd/${descriptor}`, 'report');

@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { workingDirectory, writeProject } from '../../../testing/test-kit.ts';
 import { replaceFailureFile, writeFailureFile } from '../src/failure/failure-file.ts';
 import { rejectUntrustedStrings } from '../src/failure/untrusted-strings.ts';
+import { temporaryName } from '../src/failure/atomic-file.ts';
 import { findSavedFailures, findUnshrunkFailures, groupSavedFailures } from '../src/failure/saved-failures.ts';
 import { tokenRing } from './support/token-ring.mjs';
 
@@ -33,15 +34,19 @@ it('finds shrunk failures and unreadable files, but skips failures caused by kno
   expect(findSavedFailures(path.join(directory, 'missing'), 'shop')).toEqual([]);
 });
 
-it('finds a shrunk failure that the user has renamed and moved, even once it is damaged', () => {
-  const folder = path.join(workingDirectory(), 'shop');
-  const shrunk = { ...failure, options: { ...failure.options, bug: null }, foundIn: { events: 100 } };
-  const file = replaceFailureFile(path.join(folder, 'charged-twice.json'), shrunk);
-  expect(findSavedFailures(workingDirectory(), failure.scenario)).toEqual([file]);
-  expect(findUnshrunkFailures(workingDirectory(), failure.scenario)).toEqual([]);
-  fs.appendFileSync(file, '>>>>>>> a merge conflict');
-  expect(findSavedFailures(workingDirectory(), failure.scenario)).toEqual([file]);
-});
+it.each(['charged-twice.json', 'charged-twice'])(
+  'finds a shrunk failure that was moved to %s, even if damaged',
+  (name) => {
+    const folder = path.join(workingDirectory(), 'shop');
+    const shrunk = { ...failure, options: { ...failure.options, bug: null }, foundIn: { events: 100 } };
+    const file = replaceFailureFile(path.join(folder, name), shrunk);
+    fs.copyFileSync(file, temporaryName(file)!);
+    expect(findSavedFailures(workingDirectory(), failure.scenario)).toEqual([file]);
+    expect(findUnshrunkFailures(workingDirectory(), failure.scenario)).toEqual([]);
+    fs.appendFileSync(file, '>>>>>>> a merge conflict');
+    expect(findSavedFailures(workingDirectory(), failure.scenario)).toEqual([file]);
+  },
+);
 
 describe('the settings in a failure file', () => {
   function load(settings: object, isUnconfined = true): void {

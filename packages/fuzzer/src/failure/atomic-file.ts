@@ -5,6 +5,8 @@ import path from 'node:path';
 /** Matches paths that refer to an open file descriptor, which can look like regular files. */
 const DESCRIPTOR = /^\/dev\/(?:std(?:in|out|err)$|fd\/)|^\/proc\//;
 
+export const TEMPORARY_ENDING = '.unfinished';
+
 /**
  * Returns the temporary file's name, or undefined for a pipe or device, which must be written directly. A symlink to a
  * file is itself replaced, leaving its target untouched.
@@ -12,10 +14,10 @@ const DESCRIPTOR = /^\/dev\/(?:std(?:in|out|err)$|fd\/)|^\/proc\//;
 export function temporaryName(target: string): string | undefined {
   if (DESCRIPTOR.test(path.resolve(target))) return undefined;
   const existing = fs.statSync(target, { throwIfNoEntry: false });
-  return existing === undefined || existing.isFile() ? `${target}.${process.pid}.unfinished` : undefined;
+  return existing === undefined || existing.isFile() ? `${target}.${process.pid}${TEMPORARY_ENDING}` : undefined;
 }
 
-/** Replaces the target atomically. If this fails, the old file is unchanged. */
+/** Replaces the target atomically, and keeps its permissions. If this fails, the old file is unchanged. */
 export function writeAtomically(target: string, text: string): void {
   const unfinished = temporaryName(target);
   if (unfinished === undefined) {
@@ -24,6 +26,8 @@ export function writeAtomically(target: string, text: string): void {
   }
   try {
     fs.writeFileSync(unfinished, text);
+    const replaced = fs.lstatSync(target, { throwIfNoEntry: false });
+    if (replaced?.isFile()) fs.chmodSync(unfinished, replaced.mode);
     fs.renameSync(unfinished, target);
   } catch (error) {
     fs.rmSync(unfinished, { force: true });

@@ -23,6 +23,19 @@ export function isShrunkFile(file: string): boolean {
   return file.endsWith(SHRUNK_ENDING) || (isFile(file) && fs.readFileSync(file).includes('"foundIn":'));
 }
 
+/** Whether a file starts with the format name of a failure file. This reads little of it, as it may be a long trace. */
+export function startsLikeFailureFile(file: string): boolean {
+  if (!isFile(file)) return false;
+  const start = Buffer.alloc(100);
+  const descriptor = fs.openSync(file, 'r');
+  try {
+    fs.readSync(descriptor, start);
+  } finally {
+    fs.closeSync(descriptor);
+  }
+  return start.includes(`"${FORMAT.name}"`);
+}
+
 /**
  * Writes a failure file atomically and returns its path. Creates the directory if needed, and only overwrites a file
  * for the same run. If another run has the name, the new file gets a number, as in `shop.seed-4.2.json`.

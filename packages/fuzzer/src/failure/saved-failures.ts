@@ -1,7 +1,8 @@
 /** Finds the shrunk failures saved in a directory. They are replayed before new seeds, so fixed bugs stay fixed. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { isShrunkFile, shrunkFileOf, tryReadFailureFile } from './failure-file.ts';
+import { TEMPORARY_ENDING } from './atomic-file.ts';
+import { isShrunkFile, shrunkFileOf, startsLikeFailureFile, tryReadFailureFile } from './failure-file.ts';
 
 /**
  * Returns the scenario's saved failure files, plus any unreadable ones. Failures caused by known bugs are excluded,
@@ -31,11 +32,12 @@ export function findUnshrunkFailures(directory: string, scenario: string): strin
   );
 }
 
-/** Lists the JSON files in a directory, including its subdirectories. */
+/** Lists the files in a directory and its subdirectories that end in `.json`, or hold a failure under another name. */
 function filesIn(directory: string): string[] {
   if (!fs.existsSync(directory)) return [];
   const names = fs.readdirSync(directory, { recursive: true, encoding: 'utf8' }).sort();
-  return names.filter((name) => name.endsWith('.json')).map((name) => path.join(directory, name));
+  const files = names.filter((name) => !name.endsWith(TEMPORARY_ENDING)).map((name) => path.join(directory, name));
+  return files.filter((file) => file.endsWith('.json') || startsLikeFailureFile(file));
 }
 
 /** Returns the file's scenario name, false if it uses a known bug, or undefined if it can't be read. */
