@@ -16,6 +16,7 @@ export * from './timeline/explanation.ts';
 export * from './timeline/inspection.ts';
 export type { DiskImage } from './disk/sim-disk.ts';
 export type { ExternalFiles, ExternalSyncs } from './disk/external-files.ts';
+export type { PageCache } from './disk/page-cache.ts';
 export { lookUp, type StatePath } from './timeline/state-path.ts';
 export { InvalidValueError, OutsideError, UnknownNameError } from './validation/contract-error.ts';
 export { StaleRecordingError, type ServerRecording } from './contract/server-recordings.ts';

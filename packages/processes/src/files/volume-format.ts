@@ -15,10 +15,14 @@ export interface Inode extends FileTimes {
   readonly createdMillis: number;
   /** The path that a symbolic link points to. */
   readonly target?: string;
+  /** The `version` of the table in which the inode was last created, linked, renamed or given new attributes. */
+  readonly changedInVersion?: number;
 }
 
 /** The file system's metadata, stored as one atomic value. */
 export interface Table {
+  /** Increases with every change. */
+  readonly version: number;
   readonly nextInode: number;
   readonly inodes: Readonly<Record<number, Inode>>;
   /** Maps absolute paths to inode numbers. */

@@ -3,12 +3,13 @@
  * to survive a power loss once they have been synced.
  *
  * All directory entries are stored in a single value on disk, called a cell. Cell writes are atomic, so renames are
- * too. As on a journaling file system, a disk fault can make a file's name durable before its data.
+ * too, and directory changes become durable in order. `docs/reference/disk-contract.md` has the rules.
  *
  * The disk is a copy-on-write overlay on top of the project's real files (see `project.ts`).
  */
 import path from 'node:path';
 import { DiskError, type Cell, type Disk, type File } from '@barksim/sim-core';
+import type { PageCache } from '@barksim/sim-core/internal';
 import { fileError } from '../errors/system-error.ts';
 import type { GuestMachine } from '../guest/guest-machine.ts';
 import type { Guest } from '../guest/guest.ts';
@@ -30,11 +31,6 @@ import {
 export const BLOCK_BYTES = 4_096;
 /** Maximum number of symbolic links in a path, as in Linux. */
 const MAX_LINKS = 40;
-/**
- * The first inode number for writable copies of project files. They have their own range so that, after a crash, a new
- * file can't reuse a lost copy's number and inherit its data.
- */
-const FIRST_COPY_INODE = 2 ** 29;
 
 /** A path with its symbolic links resolved, and its inode number if it exists. */
 interface Place {
@@ -52,6 +48,7 @@ export function timesAt(millis: number): Omit<Inode, 'type' | 'mode'> {
 function createTable(millis: number): Table {
   const directory: Inode = { type: 'directory', mode: 0o755, ...timesAt(millis) };
   return {
+    version: 0,
     nextInode: 4,
     inodes: { 1: directory, 2: directory, 3: directory },
     names: { '/': 1, [WORKING_DIRECTORY]: 2, '/tmp': 3 },
@@ -99,6 +96,8 @@ class SharedFileState {
   readonly writtenMillis = new Map<number, number>();
   /** Inodes that may have been unlinked but still take up disk space. Undefined until the first sync. */
   unnamed: Set<number> | undefined = undefined;
+  /** How many syncs of each inode have failed. */
+  readonly failedSyncCounts = new Map<number, number>();
   /** Listeners that are notified of every change to a file or directory. */
   readonly listeners = new Set<(change: FileChange) => void>();
 }
@@ -108,6 +107,7 @@ export const sharedFileStateOf = memoize((_machine: GuestMachine) => new SharedF
 export class Volume {
   readonly #guest: Guest;
   readonly #shared: SharedFileState;
+  readonly #pageCache: PageCache;
   /** The real files that the process has used. Their inodes are -1, -2 and so on. */
   readonly #packageFiles: string[];
   /** The timestamp of the real files and the initial directories. */
@@ -118,6 +118,7 @@ export class Volume {
   constructor(guest: Guest, ofMainThread?: Volume) {
     this.#guest = guest;
     this.#shared = sharedFileStateOf(guest.machine);
+    this.#pageCache = guest.probe.usePageCache();
     this.#packageFiles = ofMainThread === undefined ? [] : ofMainThread.#packageFiles;
     this.#installedMillis = Math.max(0, guest.clock.startMillis - PROJECT_AGE_MILLIS);
     this.#firstTable = createTable(this.#installedMillis);
@@ -142,23 +143,35 @@ export class Volume {
     return this.#use(syscall, name, (disk) => disk.cell<Table>(TABLE_CELL).read() ?? this.#firstTable);
   }
 
-  #save(syscall: string, name: string, table: Table): void {
+  /** Saves the metadata. A sync of the `changed` inode will cover this version of it. */
+  #save(syscall: string, name: string, table: Table, changed?: number): void {
+    const version = table.version + 1;
     const inodes = { ...table.inodes };
+    if (changed !== undefined) inodes[changed] = { ...inodes[changed]!, changedInVersion: version };
     for (const [inode, modifiedMillis] of this.#shared.writtenMillis)
       if (inodes[inode] !== undefined)
         inodes[inode] = { ...inodes[inode], modifiedMillis, changedMillis: modifiedMillis };
     const { names } = this.#table(syscall, name);
-    this.#use(syscall, name, (disk) => disk.cell<Table>(TABLE_CELL).write({ ...table, inodes }));
+    this.#use(syscall, name, (disk) => disk.cell<Table>(TABLE_CELL).write({ ...table, version, inodes }));
     this.#shared.writtenMillis.clear();
     if (this.#shared.listeners.size > 0 && names !== table.names) this.#report(findChangedEntries(names, table.names));
   }
 
-  /** Saves the metadata after a link to `inode` was removed. If that was the last link, the inode is deleted too. */
-  #saveWithout(syscall: string, name: string, table: Table, inode: number | undefined): void {
-    if (inode === undefined || Object.values(table.names).includes(inode)) return this.#save(syscall, name, table);
+  /** Deletes an inode from the table if its last link has been removed. */
+  #dropIfUnlinked(table: Table, inode: number | undefined): Table {
+    if (inode === undefined || Object.values(table.names).includes(inode)) return table;
     this.#shared.unnamed?.add(inode);
     const { [inode]: _removed, ...inodes } = table.inodes;
-    this.#save(syscall, name, { ...table, inodes });
+    return { ...table, inodes };
+  }
+
+  /** Returns a number for a new inode. A crash can lose a file's name but keep its data, so such numbers are skipped. */
+  #findFreeInode(syscall: string, name: string, table: Table): number {
+    const isTaken = (inode: number): boolean =>
+      this.#use(syscall, name, (disk) => disk.file(fileOfInode(inode)).length > 0);
+    let inode = table.nextInode;
+    while (isTaken(inode)) inode += 1;
+    return inode;
   }
 
   #report(changes: readonly FileChange[]): void {
@@ -218,19 +231,21 @@ export class Volume {
     if (inode === undefined) throw fileError('ENOENT', syscall, { path: name });
     if (inode > 0 || !this.#guest.project.isWritable(file)) return inode;
     const original = this.inode(inode)!;
-    const copy = FIRST_COPY_INODE + table.nextInode;
+    const copy = this.#findFreeInode(syscall, name, table);
     const bytes = original.type === 'file' ? this.read(inode, 0, Infinity) : undefined;
     this.#use(syscall, name, (disk) => {
       if (bytes !== undefined) {
-        disk.file(fileOfInode(copy)).truncate(0);
         disk.file(fileOfInode(copy)).write(0, bytes);
         // The original was durable, so a crash must never preserve the copy's directory entry but lose its data.
+        this.#pageCache.writeBackFile(fileOfInode(copy));
         disk.barrier();
       }
+      const version = table.version + 1;
       disk.cell<Table>(TABLE_CELL).write({
         ...table,
-        nextInode: table.nextInode + 1,
-        inodes: { ...table.inodes, [copy]: original },
+        version,
+        nextInode: copy + 1,
+        inodes: { ...table.inodes, [copy]: { ...original, changedInVersion: version } },
         names: { ...table.names, [file]: copy },
       });
     });
@@ -303,14 +318,11 @@ export class Volume {
       throw fileError('EEXIST', syscall, target === undefined ? { path: name } : { path: target, dest: name });
     this.#checkParent(syscall, name, place.path, table);
     const inode = { type, mode, ...timesAt(this.#nowMillis()), ...(target === undefined ? {} : { target }) };
-    const { nextInode } = table;
-    this.#save(syscall, name, {
-      ...table,
-      nextInode: nextInode + 1,
-      inodes: { ...table.inodes, [nextInode]: inode },
-      names: { ...table.names, [place.path]: nextInode },
-    });
-    return nextInode;
+    const number = this.#findFreeInode(syscall, name, table);
+    const inodes = { ...table.inodes, [number]: inode };
+    const names = { ...table.names, [place.path]: number };
+    this.#save(syscall, name, { ...table, nextInode: number + 1, inodes, names }, number);
+    return number;
   }
 
   #checkParent(syscall: string, name: string, target: string, table: Table): void {
@@ -332,7 +344,7 @@ export class Volume {
     if (table.inodes[inode]?.type === 'directory') throw fileError('EPERM', 'link', { path: from, dest: to });
     if (target.inode !== undefined) throw fileError('EEXIST', 'link', { path: from, dest: to });
     this.#checkParent('link', to, target.path, table);
-    this.#save('link', from, { ...table, names: { ...table.names, [target.path]: inode } });
+    this.#save('link', from, { ...table, names: { ...table.names, [target.path]: inode } }, inode);
   }
 
   rename(from: string, to: string): void {
@@ -361,7 +373,7 @@ export class Volume {
       if (isMoved) names[target.path + name.slice(source.path.length)] = inode;
       else if (name !== target.path) names[name] = inode;
     }
-    this.#saveWithout('rename', from, { ...table, names }, target.inode);
+    this.#save('rename', from, this.#dropIfUnlinked({ ...table, names }, target.inode), source.inode);
   }
 
   /** Unlinks a file or removes an empty directory. */
@@ -380,7 +392,7 @@ export class Volume {
     if (isDirectory !== (syscall === 'rmdir'))
       throw fileError(isDirectory ? 'EISDIR' : 'ENOTDIR', syscall, { path: name });
     const { [target]: _removed, ...names } = table.names;
-    this.#saveWithout(syscall, name, { ...table, names }, inode);
+    this.#save(syscall, name, this.#dropIfUnlinked({ ...table, names }, inode));
   }
 
   /** Returns the names in a directory, sorted. */
@@ -403,7 +415,7 @@ export class Volume {
     if (inode === undefined) return;
     if (attributes.modifiedMillis !== undefined) this.#shared.writtenMillis.delete(number);
     const changed = { ...inode, ...attributes, changedMillis: this.#nowMillis() };
-    this.#save(syscall, `inode ${number}`, { ...table, inodes: { ...table.inodes, [number]: changed } });
+    this.#save(syscall, `inode ${number}`, { ...table, inodes: { ...table.inodes, [number]: changed } }, number);
     this.#reportContent(number);
   }
 
@@ -445,32 +457,49 @@ export class Volume {
     this.#reportContent(inode);
   }
 
+  // Syncs.
+
   /**
-   * Calls back once all earlier changes are durable, or with an error. On success, it also frees the space used by
-   * deleted files that aren't open. That can't happen sooner, because a power loss could bring them back.
+   * Hands the changes that a sync of this inode covers to the disk, and `GuestSyncs` can then wait for them. For a
+   * directory, these are all directory changes. For a file, they are its contents, and the directory changes up to its
+   * own last one.
    */
-  sync(isOpen: (inode: number) => boolean, callback: (error?: DiskError) => void): void {
+  writeBack(inode: number, type: FileType, isOpen: (inode: number) => boolean): void {
     const { inodes } = this.#table('fsync');
-    this.#shared.unnamed ??= new Set(this.#use('fsync', undefined, (disk) => disk.fileNames()).map(inodeOfFile));
-    const deleted = [...this.#shared.unnamed].filter((inode) => inodes[inode] === undefined);
-    this.#guest.syncs.whenDurable((error) => {
-      if (error === undefined) this.#free(deleted, isOpen);
-      // The failed sync may have lost metadata changes, so rebuild the set next time.
-      else this.#shared.unnamed = undefined;
-      callback(error);
+    const lastVersion = type === 'directory' ? Infinity : (inodes[inode]?.changedInVersion ?? 0);
+    this.#pageCache.writeBackFile(fileOfInode(inode));
+    const hasAllEntries = this.#pageCache.writeBackCell<Table>(TABLE_CELL, ({ version }) => version <= lastVersion);
+    if (hasAllEntries) this.#freeDeleted((each) => inodes[each] !== undefined || isOpen(each));
+  }
+
+  /** Frees the space of deleted files. That can't happen before their deletion is synced, as a crash could undo it. */
+  #freeDeleted(isInUse: (inode: number) => boolean): void {
+    const unnamed = (this.#shared.unnamed ??= new Set(
+      this.#use('fsync', undefined, (disk) => disk.fileNames()).map(inodeOfFile),
+    ));
+    const deleted = [...unnamed].filter((inode) => !isInUse(inode));
+    if (deleted.length === 0) return;
+    this.#use('fsync', undefined, (disk) => {
+      disk.barrier();
+      for (const inode of deleted) {
+        disk.file(fileOfInode(inode)).remove();
+        this.#pageCache.writeBackFile(fileOfInode(inode));
+        unnamed.delete(inode);
+      }
+      // A new file may get one of these numbers, and must not inherit the data.
+      disk.barrier();
     });
   }
 
-  #free(deleted: readonly number[], isOpen: (inode: number) => boolean): void {
-    const { inodes } = this.#table('fsync');
-    this.#use('fsync', undefined, (disk) => {
-      for (const inode of deleted) {
-        // A new file may have reused a deleted file's inode number.
-        const isInUse = inodes[inode] !== undefined || isOpen(inode);
-        if (isInUse || this.#shared.unnamed?.delete(inode) !== true) continue;
-        disk.file(fileOfInode(inode)).remove();
-      }
-    });
+  /** Decides whether a sync of this inode fails. If it does, the file's unsynced data is lost. */
+  drawSyncFailure(inode: number, isInjected: boolean): void {
+    if (isInjected) this.#pageCache.failSync(fileOfInode(inode));
+    else if (!this.#pageCache.drawSyncFailure(fileOfInode(inode))) return;
+    this.#shared.failedSyncCounts.set(inode, this.countFailedSyncs(inode) + 1);
+  }
+
+  countFailedSyncs(inode: number): number {
+    return this.#shared.failedSyncCounts.get(inode) ?? 0;
   }
 }
 

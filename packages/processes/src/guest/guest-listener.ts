@@ -166,13 +166,15 @@ export interface FileCall {
   readonly dest?: string;
   /** Number of bytes to write. */
   readonly bytes?: number;
+  /** Where a write starts, and the file's length before it. */
+  readonly place?: { readonly offset: number; readonly fileBytes: number };
   /** Whether `open` opens the file for writing. */
   readonly isWriting?: boolean;
 }
 
 export interface FileCallFault {
   readonly code: 'EIO' | 'ENOSPC';
-  /** How many bytes still fit on a nearly full disk. The write only fails if this is 0. */
+  /** Makes a write store only this many bytes, at least 1, instead of failing. */
   readonly fittingBytes?: number;
 }
 
@@ -192,7 +194,7 @@ export interface FileListener {
   onRead(bytes: Uint8Array, offset: number): void;
   onWritten(length: number): void;
   /** Called when an `fsync` continues in the background. The returned callback runs when it finishes. */
-  onPostponed(): (isFailed: boolean) => void;
+  onPostponed(): () => void;
 }
 
 export type SqliteValue = null | bigint | number | string | Uint8Array;

@@ -1,6 +1,5 @@
 /** Tracks a process's pending disk syncs. Until they finish, checks don't see changes to its `expose` values. */
-import type { DiskError, Typed } from '@barksim/sim-core';
-import { fileError } from '../errors/system-error.ts';
+import type { Typed } from '@barksim/sim-core';
 import type { Guest } from './guest.ts';
 
 /** Fires once the writes that the process is waiting for are durable. */
@@ -11,7 +10,7 @@ export interface DurabilityTimer extends Typed {
 
 export class GuestSyncs {
   readonly #guest: Guest;
-  readonly #waits = new Map<number, (error?: DiskError) => void>();
+  readonly #waits = new Map<number, () => void>();
   #lastWait = 0;
   /** The number of blocking syncs, such as `fsyncSync` calls, in progress. */
   #synchronousSyncs = 0;
@@ -29,8 +28,8 @@ export class GuestSyncs {
     return this.#synchronousSyncs > 0;
   }
 
-  /** Calls back once all earlier writes are durable, or with an error if their sync fails. */
-  whenDurable(callback: (error?: DiskError) => void): void {
+  /** Calls back once all writes that the page cache has handed to the disk are durable. */
+  whenDurable(callback: () => void): void {
     this.#lastWait += 1;
     this.#waits.set(this.#lastWait, callback);
     const timer: DurabilityTimer = { type: 'durable', wait: this.#lastWait };
@@ -43,26 +42,18 @@ export class GuestSyncs {
     if (callback !== undefined) this.#guest.enter(callback);
   }
 
-  onSyncFailed(error: DiskError): void {
-    const callbacks = [...this.#waits.values()];
-    this.#waits.clear();
-    for (const callback of callbacks) this.#guest.enter(() => callback(error));
-  }
-
   /**
-   * Acts as if the program had waited until all earlier writes are durable. Until then, no message is sent, checks
-   * don't see new `expose()` values, and no later write becomes durable. If the sync fails, the program gets the error
-   * too late to catch it.
+   * Acts as if the program had waited for `whenDurable`. Until the sync ends, no message is sent, checks don't see new
+   * `expose()` values, and no later write becomes durable.
    */
-  syncWithoutWaiting(): void {
+  blockUntilDurable(): void {
     const { exposedQueue } = this.#guest.machine;
     const sync = exposedQueue.beginSync();
     this.#synchronousSyncs += 1;
     this.#guest.use(({ disk }) => disk.barrier());
-    this.whenDurable((error) => {
+    this.whenDurable(() => {
       this.#synchronousSyncs -= 1;
-      exposedQueue.endSync(sync, error !== undefined);
-      if (error !== undefined) throw fileError('EIO', 'fsync', {}, error);
+      exposedQueue.endSync(sync);
     });
   }
 }
@@ -83,11 +74,9 @@ export class ExposedQueue {
   #lastEnded = 0;
   /** The last sync that started before this event's first message. */
   #lastBeforeSend: number | undefined = undefined;
-  #hasSyncFailed = false;
 
   beginEvent(): void {
     this.#lastBeforeSend = undefined;
-    this.#hasSyncFailed = false;
   }
 
   /** Starts a sync and returns its sequence number. */
@@ -96,9 +85,8 @@ export class ExposedQueue {
     return this.#lastStarted;
   }
 
-  endSync(sync: number, hasFailed: boolean): void {
+  endSync(sync: number): void {
     this.#lastEnded = Math.max(this.#lastEnded, sync);
-    this.#hasSyncFailed ||= hasFailed;
   }
 
   endAllSyncs(): void {
@@ -113,12 +101,8 @@ export class ExposedQueue {
     this.#waiting.push({ sync: this.#lastBeforeSend ?? this.#lastStarted, values });
   }
 
-  /**
-   * Lets checks see the `expose()` values whose sync has finished. If the process has exited, publishes all waiting
-   * values, or none if a sync just failed.
-   */
+  /** Lets checks see the `expose()` values whose sync has finished, or all of them if the process has exited. */
   publish(state: { exposed: Values }, hasExited: boolean): void {
-    if (hasExited && this.#hasSyncFailed) return;
     const waiting = this.#waiting;
     while (waiting.length > 0 && (hasExited || waiting[0]!.sync <= this.#lastEnded))
       state.exposed = { ...state.exposed, ...waiting.shift()!.values };

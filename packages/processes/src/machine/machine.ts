@@ -4,7 +4,7 @@
  *
  * Like a container, the machine stops when its main process exits.
  */
-import type { DiskError, Host, Micros, NodeId } from '@barksim/sim-core';
+import type { Host, Micros, NodeId } from '@barksim/sim-core';
 import { ExposedQueue } from '../guest/guest-syncs.ts';
 import type { GuestMachine } from '../guest/guest-machine.ts';
 import type { GuestOptions } from '../guest/guest-options.ts';
@@ -100,7 +100,7 @@ export class Machine implements GuestMachine {
       guest.dispose();
       this.tasks.cancelAll(guest);
       // Other processes must not act on this process's final output until its blocking fsync has completed.
-      if (guest.syncs.isBlocked) this.main.syncs.syncWithoutWaiting();
+      if (guest.syncs.isBlocked) this.main.syncs.blockUntilDurable();
       guest.tcp.closeAll(this.host);
       for (const callback of guest.onEnd) callback();
     }
@@ -143,10 +143,6 @@ export class Machine implements GuestMachine {
   onTimer(timer: ProcessTimer | TaskTimer): void {
     if ('task' in timer) this.tasks.run(timer.task);
     else this.main.handleEvent(() => fireTimer(this.main, timer));
-  }
-
-  onSyncFailed(error: DiskError): void {
-    for (const guest of this.guests.slice()) guest.handleEvent(() => guest.syncs.onSyncFailed(error));
   }
 
   /** Sends SIGTERM to the main process only, as a container runtime does. Children and sidecars aren't signaled. */

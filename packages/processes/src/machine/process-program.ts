@@ -97,6 +97,7 @@ function handle(state: ProcessState, host: Host, body: (machine: Machine) => voi
   }
   const guest = machine.main;
   if (guest.exitCode === undefined) return;
+  guest.probe.finishBlockingSyncs();
   machine.closeAll(host);
   guest.listener.onEnd?.();
   host.exit(guest.exitCode);
@@ -124,7 +125,6 @@ export function createProcessProgram(
     },
     onMessage: (state, message, from, host) => handle(state, host as Host, (machine) => machine.receive(from, message)),
     onTimer: (state, timer, host) => handle(state, host as Host, (machine) => machine.onTimer(timer)),
-    onSyncFailed: (state, error, host) => handle(state, host as Host, (machine) => machine.onSyncFailed(error)),
     nodeKind: NODE_PROCESS,
   };
 }

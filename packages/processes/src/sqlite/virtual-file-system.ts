@@ -6,7 +6,6 @@
  *
  * - Waiting for a lock. No other process can run during a call, so a busy timeout expires immediately.
  * - The `-shm` file. The WAL index lives in memory shared by all processes on the machine.
- * - Reporting sync failures as SQLite errors. They arrive too late, so they kill the process, as with `fsyncSync`.
  */
 import fs from 'node:fs';
 import path from 'node:path/posix';

@@ -103,25 +103,6 @@ it('keeps data that was synced before a rename, if the rename survives', async (
   expect(new Set(afterCrash)).toEqual(new Set(['false', 'text']));
 });
 
-it('stops a program when fsyncSync fails', async () => {
-  const { output } = await runPrograms(
-    {
-      main: `
-        import fs from 'node:fs';
-        console.log(fs.existsSync('a') && fs.readFileSync('a', 'utf8'));
-        fs.writeFileSync('a', 'text', { flush: true });
-        setInterval(() => {}, 1_000);
-      `,
-    },
-    { faults: [{ kind: 'sync-fails', nodes: [0], ppm: 1_000_000, at: 0, until: SECOND / 2 }] },
-  );
-  expect(output['main']).toEqual([
-    'false',
-    'uncaught Error: EIO: i/o error, fsync: EIO on sync of the disk of main',
-    'false',
-  ]);
-});
-
 it('renames, lists and removes files, with the same errors as Linux', async () => {
   const { output } = await runPrograms({
     main: `

@@ -115,6 +115,40 @@ describe('a fault that targets a file operation', () => {
     expect(await run({ writer }, { call, action })).toEqual({ writer: expected });
   });
 
+  it.each([
+    [64, ['o'.repeat(64)]],
+    [9_000, ['o'.repeat(9_000), 'n'.repeat(4_096) + 'o'.repeat(4_904), 'n'.repeat(8_192) + 'o'.repeat(808)]],
+  ])('cuts an overwrite of %d bytes only at the end of a block', async (bytes, possible) => {
+    const overwriter = `
+      import fs from 'node:fs';
+      fs.writeFileSync('page', 'o'.repeat(${bytes}));
+      setTimeout(() => {
+        try { fs.writeFileSync('page', 'n'.repeat(${bytes}), { flag: 'r+' }); } catch {}
+        console.log(fs.readFileSync('page', 'utf8'));
+      }, 100);`;
+    const output = await run({ overwriter }, { call: 'write page', action: 'cut-write' });
+    expect(possible).toContain(output['overwriter']![0]);
+  });
+
+  it('loses the data of a failed sync, so that a restarted program no longer reads it', async () => {
+    const retrier = `
+      import fs from 'node:fs';
+      if (fs.existsSync('log')) console.log(fs.readFileSync('log', 'utf8'));
+      else {
+        fs.writeFileSync('log', 'saved', { flush: true });
+        setTimeout(() => {
+          const log = fs.openSync('log', 'a');
+          fs.writeSync(log, ' lost');
+          try { fs.fsyncSync(log); } catch (error) { console.log(error.code); fs.fsyncSync(log); }
+          console.log(fs.readFileSync('log', 'utf8'));
+          process.exit(1);
+        }, 100);
+      }`;
+    const fault = { kind: 'call-fault', nodes: [0], at: 1, until: SECOND, call: 'fsync log', action: 'fail' } as const;
+    const { output } = await runPrograms({ retrier }, { faults: [fault], durationMicros: 3 * SECOND });
+    expect(output['retrier']!.slice(-3)).toEqual(['EIO', 'saved lost', 'saved']);
+  });
+
   it('leaves a partial write in the file, and lets later writes succeed', async () => {
     const appender = `
       import fs from 'node:fs';

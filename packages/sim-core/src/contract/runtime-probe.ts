@@ -1,6 +1,7 @@
 /** Extends the node contract for programs that host other code, such as Node.js processes. */
 import type { Call, Interference } from '../values/calls.ts';
 import type { ExternalFiles, ExternalSyncs } from '../disk/external-files.ts';
+import type { PageCache } from '../disk/page-cache.ts';
 import type { AddedCounts } from '../values/extension-types.ts';
 import type { AnyFault } from '../values/fault-data.ts';
 import type { NodeId } from '../values/ids.ts';
@@ -70,8 +71,15 @@ export interface RuntimeProbe extends Probe {
   countWork(events: number): void;
   /** Keeps the node busy for `delay` on its own clock. Its other events wait, as they do during a pause. */
   stall(delay: Micros): void;
-  /** Whether all of the node's writes are durable, even if the program hasn't yet been told that its sync finished. */
+  /** Makes the node's disk sync one file at a time. Call this before the first write. */
+  usePageCache(): PageCache;
+  /** Whether the disk has no writes left to sync, even if the program hasn't yet been told that its sync finished. */
   isDiskClean(): boolean;
+  /**
+   * Completes the node's blocking syncs now, and sends the messages that await them. Call this when the program exits,
+   * because a real one would have finished those syncs and sent those messages first.
+   */
+  finishBlockingSyncs(): void;
   /** Returns how often deploys have changed a node's IP address, and whether DNS lists the node for its group. */
   lookUp(node: NodeId): { readonly addressChanges: number; readonly isInRotation: boolean };
   /** Returns the state of a node, or undefined if it is down. Only for reports and snapshots. */

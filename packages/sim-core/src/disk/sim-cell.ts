@@ -7,6 +7,7 @@ import { DiskError, type DiskErrorCode } from './disk-error.ts';
 import type { Cell } from './disk.ts';
 import { CELL_WRITE } from './pending-writes.ts';
 import type { SimDisk } from './sim-disk.ts';
+import { NOT_WRITTEN } from './sim-log.ts';
 
 export interface CellDamage {
   /** The label of the fault that caused the damage. The damage is removed when that fault ends. */
@@ -126,9 +127,10 @@ export class SimCell implements Cell<unknown> {
     return { value: this.#value, durable: this.#durable, damage: this.#damage, durableDamage: this.#durableDamage };
   }
 
-  /** Returns the contents that would survive a power loss, ignoring damage from faults. */
+  /** Returns the contents that would survive a power loss, ignoring corruption. A torn value stays unreadable. */
   durableSave(): CellSave {
-    return { value: this.#durable, durable: this.#durable, damage: null, durableDamage: null };
+    const damage = filterDamage(this.#durableDamage, ({ label }) => label === NOT_WRITTEN);
+    return { value: this.#durable, durable: this.#durable, damage, durableDamage: damage };
   }
 
   load(saved: CellSave): void {

@@ -6,8 +6,8 @@
  *
  * - Background writeback. A power loss discards all unsynced writes, so a missing sync is caught quickly. Faults can
  *   let some of those writes survive (`power-loss.ts`).
- * - Per-file syncs. A sync covers the whole disk, so a single counter tracks what is durable. As a result, any later
- *   sync hides the bug if a program forgets to sync a file or its directory.
+ * - Per-file syncs for state machines. Their syncs cover the whole disk, so a single counter tracks what is durable.
+ *   Node.js processes sync one file at a time, through `page-cache.ts`.
  * - Read and write latency, because handlers cannot block. Everything fits in the cache. Only syncs and `File.prefetch`
  *   take time, and on a healthy disk their duration does not depend on the amount of data.
  * - Block layout and capacity, since programs see neither on a healthy disk. Faults damage records, cells and file
@@ -26,7 +26,16 @@ import type { DiskOwner } from './disk-owner.ts';
 import type { Cell, Disk, File, Log } from './disk.ts';
 import { DurableImage } from './durable-image.ts';
 import { ExternalDisk, type ExternalFiles } from './external-files.ts';
-import { CELL_WRITE, FILE_REMOVE, FILE_TRUNCATE, FILE_WRITE, PendingWrites, type Stored } from './pending-writes.ts';
+import { SimPageCache, type PageCache } from './page-cache.ts';
+import {
+  CELL_WRITE,
+  FILE_REMOVE,
+  FILE_TRUNCATE,
+  FILE_WRITE,
+  PendingWrites,
+  type PendingWrite,
+  type Stored,
+} from './pending-writes.ts';
 import { countEffects, writeBackPartially } from './power-loss.ts';
 import { ReadTimer } from './read-timer.ts';
 import { SimCell, type CellSave } from './sim-cell.ts';
@@ -73,6 +82,8 @@ export class SimDisk implements Disk {
   #recentLog: SimLog | undefined = undefined;
   #recentCell: SimCell | undefined = undefined;
   readonly #pending = new PendingWrites();
+  /** Set if the program syncs one file at a time. Writes then only reach `#pending` once it asks for them. */
+  #pageCache: SimPageCache | null = null;
   /** Sequence number of the last write covered by the current sync, or -1 if no sync is in progress. */
   #syncCovers = -1;
   /** Sequence number of the last write that a sync was requested for. */
@@ -155,12 +166,32 @@ export class SimDisk implements Disk {
     return this.external;
   }
 
+  /** From now on, a sync only covers the writes that the returned page cache has handed to the disk. */
+  usePageCache(): PageCache {
+    this.#pageCache ??= new SimPageCache(this, this.#owner);
+    return this.#pageCache;
+  }
+
+  /** Starts a sync of everything, including dirty writes in the page cache. */
+  syncEverything(): void {
+    this.#pageCache?.writeBackAll();
+    this.sync();
+  }
+
+  /**
+   * Completes the syncs that a process has run ahead of. A call such as `fsyncSync` returns before its sync ends, and
+   * puts a barrier behind it. Once the process is gone, nothing can wait for that sync any more.
+   */
+  finishBlockingSyncs(): void {
+    if (!this.isClean && this.#pending.hasBarrier) this.makeAllDurable();
+  }
+
   /** How long a program stays down after it exits or is stopped by a disk error. */
   get restartMicros(): Micros {
     return this.#options.restartMicros ?? SECOND;
   }
 
-  /** Makes all writes durable immediately. Used for the scenario's initial data, before the run starts. */
+  /** Makes all writes durable immediately, such as the scenario's initial data. Dirty writes stay in the page cache. */
   makeAllDurable(): void {
     writeBack(this.#pending, 0, this, this.#owner);
     this.#pending.tidy();
@@ -168,9 +199,23 @@ export class SimDisk implements Disk {
     this.#endedCount = this.writtenCount;
   }
 
-  /** Whether all writes are durable, as far as the program knows. */
+  /** Whether all writes are durable, as far as the program knows. Dirty writes in the page cache don't count. */
   get isClean(): boolean {
     return this.writtenCount === this.durableCount;
+  }
+
+  /** Like `writtenCount`, but includes dirty writes. */
+  get changeCount(): number {
+    return this.writtenCount + (this.#pageCache?.length ?? 0);
+  }
+
+  get hasUnsyncedChanges(): boolean {
+    return this.changeCount !== this.durableCount;
+  }
+
+  /** Returns the writes that a power loss could undo. Those that the disk has come before the dirty ones. */
+  listUnsynced(): PendingWrite[] {
+    return [...this.#pending.all(), ...(this.#pageCache?.all() ?? [])];
   }
 
   #startSync(): void {
@@ -191,7 +236,9 @@ export class SimDisk implements Disk {
 
   /** Completes the sync in progress and starts the next one if requested. Returns false if the sync failed. */
   endSync(): boolean {
-    const outcome = this.conditions === null ? DONE : drawSyncOutcome(this.conditions, this.#owner);
+    // The page cache decides whether a sync fails when it starts, because a blocking call has to throw right away.
+    const canFail = this.#pageCache === null;
+    const outcome = this.conditions === null ? DONE : drawSyncOutcome(this.conditions, this.#owner, canFail);
     const left = this.writtenCount - this.#syncCovers;
     if (outcome === DONE) writeBack(this.#pending, left, this, this.#owner);
     else if (outcome !== LIE) this.#lose(left, outcome === FAILED_AND_REVERTED || this.#pending.hasBarrier);
@@ -261,13 +308,21 @@ export class SimDisk implements Disk {
 
   /** Adds a write to the list of unsynced writes. The caller has already applied it to the page cache. */
   note(kind: number, file: Stored, index: number, value: unknown): void {
+    if (this.#pageCache !== null) return this.#pageCache.add(kind, file, index, value);
     this.#pending.add(kind, file, index, value);
     this.writtenCount += 1;
+  }
+
+  /** Takes over writes from the page cache, so that the next sync covers them. */
+  submit(writes: readonly PendingWrite[]): void {
+    for (const { kind, file, index, value } of writes) this.#pending.add(kind, file, index, value);
+    this.writtenCount += writes.length;
   }
 
   /** Discards the cache. Unsynced writes are lost, except for those that active faults let survive. */
   losePower(): void {
     const { conditions } = this;
+    this.#pageCache?.writeBackAll();
     const mayKeepWrites =
       conditions !== null && (conditions.keepsPrefix || conditions.tears || conditions.scatterPpm > 0);
     if (mayKeepWrites && this.#pending.length > 0) {
@@ -287,6 +342,10 @@ export class SimDisk implements Disk {
 
   /** Handles a process kill. The cache and the current sync survive, but any queued sync is canceled. */
   killProcess(): void {
+    if (this.#pageCache !== null) {
+      this.finishBlockingSyncs();
+      this.#pageCache.onProgramEnd();
+    }
     this.readTimer.clear();
     this.markFailureReported();
     this.#syncWanted = this.#syncCovers >= 0 ? this.#syncCovers : this.durableCount;
@@ -306,6 +365,7 @@ export class SimDisk implements Disk {
     this.#usedBytes = -1;
     for (const stored of this.#allStored()) stored.wipe();
     this.external?.wipe();
+    this.#pageCache?.clear();
     this.#pending.clear();
     this.durableCount = this.writtenCount;
     this.#endedCount = this.writtenCount;
@@ -365,7 +425,7 @@ export class SimDisk implements Disk {
 
   save() {
     return {
-      writtenCount: this.writtenCount,
+      writtenCount: this.changeCount,
       durableCount: this.durableCount,
       powerLossCount: this.powerLossCount,
       syncCovers: this.#syncCovers,
@@ -377,7 +437,7 @@ export class SimDisk implements Disk {
       logs: Array.from(this.#logs, ([name, log]) => [name, log.save()] as const),
       cells: Array.from(this.#cells, ([name, cell]) => [name, cell.save()] as const),
       files: Array.from(this.#files, ([name, file]) => [name, file.save()] as const),
-      pending: this.#pending.all().map((write) => ({ ...write, file: write.file.name })),
+      pending: this.listUnsynced().map((write) => ({ ...write, file: write.file.name })),
       images: [...this.#images],
     };
   }

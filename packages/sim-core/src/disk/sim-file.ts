@@ -8,7 +8,7 @@ import { ByteImage } from './byte-image.ts';
 import { applyFilePatches, cutPatches, filterDamage, type FilePatch } from './damage.ts';
 import { DiskError } from './disk-error.ts';
 import type { File } from './disk.ts';
-import { FILE_REMOVE, FILE_TRUNCATE, FILE_WRITE } from './pending-writes.ts';
+import { FILE_REMOVE, FILE_TRUNCATE, FILE_WRITE, type PendingWrite } from './pending-writes.ts';
 import type { SimDisk } from './sim-disk.ts';
 
 type Patches = readonly FilePatch[] | null;
@@ -156,6 +156,12 @@ export class SimFile implements File {
     this.#patches = this.#durablePatches;
   }
 
+  /** Drops the cached bytes, and rebuilds them from the durable ones and the writes that are still unsynced. */
+  reload(unsynced: readonly PendingWrite[]): void {
+    this.losePower();
+    for (const write of unsynced) applyToImage(write, this.#cached);
+  }
+
   wipe(): void {
     this.#durable.clear();
     this.#durablePatches = null;
@@ -190,6 +196,13 @@ export class SimFile implements File {
     this.#patches = saved.damage;
     this.#durablePatches = saved.durableDamage;
   }
+}
+
+/** Applies a write, truncation or removal to a copy of its file's bytes. */
+export function applyToImage({ kind, index, value }: PendingWrite, image: ByteImage): void {
+  if (kind === FILE_WRITE) image.write(index, value as Uint8Array);
+  else if (kind === FILE_TRUNCATE) image.resize(index);
+  else image.clear();
 }
 
 function areEqual(a: Uint8Array, b: Uint8Array): boolean {

@@ -14,18 +14,27 @@ const FAILED = 2;
 /** The writes are lost, and the page cache reverts to the durable data. */
 export const FAILED_AND_REVERTED = 3;
 
+/** Draws the outcome of a sync. A failure takes precedence over a falsely reported success. */
+export function drawSyncOutcome(conditions: DiskConditions, owner: DiskOwner, canFail: boolean): number {
+  const isLie = drawLie(conditions, owner);
+  const failure = canFail ? drawSyncFailure(conditions, owner) : undefined;
+  if (failure !== undefined) return failure.revertsCache ? FAILED_AND_REVERTED : FAILED;
+  if (isLie) owner.hadEffect('sync-lies');
+  return isLie ? LIE : DONE;
+}
+
 /**
- * Draws the outcome of a sync. Every active fault draws a random number, so that removing one fault does not change the
- * others. A failure takes precedence over a falsely reported success.
+ * Returns how a sync fails, or undefined if it doesn't. Every active fault draws a random number, so that removing one
+ * fault does not change the others.
  */
-export function drawSyncOutcome(conditions: DiskConditions, owner: DiskOwner): number {
-  let outcome = drawLie(conditions, owner) ? LIE : DONE;
-  for (const { ppm, revertsCache } of conditions.syncFailures) {
-    if (owner.stream('sync-fails').chance(ppm))
-      outcome = Math.max(outcome, revertsCache ? FAILED_AND_REVERTED : FAILED);
-  }
-  if (outcome !== DONE) owner.hadEffect(outcome === LIE ? 'sync-lies' : 'sync-fails');
-  return outcome;
+export function drawSyncFailure(
+  { syncFailures }: DiskConditions,
+  owner: DiskOwner,
+): { readonly revertsCache: boolean } | undefined {
+  const hits = syncFailures.filter(({ ppm }) => owner.stream('sync-fails').chance(ppm));
+  if (hits.length === 0) return undefined;
+  owner.hadEffect('sync-fails');
+  return { revertsCache: hits.some(({ revertsCache }) => revertsCache) };
 }
 
 export function drawLie({ syncLies }: DiskConditions, owner: DiskOwner): boolean {

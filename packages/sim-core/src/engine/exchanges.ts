@@ -191,7 +191,7 @@ export class ExchangeWatch {
 
   get #writeCount(): number {
     const { nodes, queue } = this.#world;
-    return nodes[queue.node]!.disk.writtenCount;
+    return nodes[queue.node]!.disk.changeCount;
   }
 
   get #isCrowded(): boolean {

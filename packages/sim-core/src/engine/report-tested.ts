@@ -42,7 +42,7 @@ function activityByGroup({ nodes, history, results: { tally } }: World): Tested[
       boots: bootCount,
       operations: Object.fromEntries(operations[id]!),
       requests: tally.requestsOf(id),
-      ...(nodeKind.countsActions === true && { actions: (tally.actions.get(id) ?? 0) + disk.writtenCount }),
+      ...(nodeKind.countsActions === true && { actions: (tally.actions.get(id) ?? 0) + disk.changeCount }),
     };
   }
   return Object.fromEntries(groups);

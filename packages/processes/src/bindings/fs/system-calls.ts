@@ -11,7 +11,7 @@ import type { ChangeType, FileChange } from '../../files/file-changes.ts';
 import type { Inode } from '../../files/volume-format.ts';
 import { BLOCK_BYTES, sharedFileStateOf, timesAt, Volume } from '../../files/volume.ts';
 import { RESERVED_DESCRIPTORS } from '../../guest/descriptors.ts';
-import type { FileCall, OpenFileListener } from '../../guest/guest-listener.ts';
+import type { FileCall, FileCallFault, OpenFileListener } from '../../guest/guest-listener.ts';
 import type { Guest } from '../../guest/guest.ts';
 import { ProcessEnded } from '../../guest/process-ended.ts';
 import { USER_ID } from '../../guest/process/process-credentials.ts';
@@ -33,6 +33,8 @@ interface OpenFile {
   readonly inode: Inode;
   readonly flags: number;
   position: number;
+  /** How many of the file's failed syncs happened before it was opened, or have been reported on this descriptor. */
+  seenSyncFailures: number;
   listener?: OpenFileListener | undefined;
 }
 
@@ -74,20 +76,17 @@ export class SystemCalls {
     guest.descriptors.files = this.#files;
   }
 
-  /** Starts a system call, and throws if a fault makes it fail. For a write, returns how many bytes fit on the disk. */
-  #begin(
-    syscall: string,
-    name: Path,
-    details: Pick<FileCall, 'dest' | 'bytes' | 'isWriting'> = {},
-    written?: Uint8Array,
-  ): number {
+  /** Starts a system call. Returns the fault that hits it, if any. */
+  #announce(call: FileCall, written?: Uint8Array): FileCallFault | undefined {
     if (this.#guest.isDead) throw new ProcessEnded();
+    return this.#guest.listener.onFileCall?.(call, written);
+  }
+
+  /** Starts a system call, and throws if a fault makes it fail. */
+  #begin(syscall: string, name: Path, details: Pick<FileCall, 'dest' | 'isWriting'> = {}): void {
     const call = { syscall, path: textOf(name), ...details };
-    const fault = this.#guest.listener.onFileCall?.(call, written);
-    if (fault === undefined) return call.bytes ?? 0;
-    if (fault.fittingBytes !== undefined && fault.fittingBytes > 0) return fault.fittingBytes;
-    const { bytes: _bytes, syscall: _syscall, isWriting: _isWriting, ...paths } = call;
-    throw fileError(fault.code, syscall, paths, new DiskError(fault.code, 'write', call.path));
+    const fault = this.#announce(call);
+    if (fault !== undefined) throw injectedError(call, fault);
   }
 
   /** Starts a system call on an open file. Throws EBADF if the descriptor is not open. */
@@ -131,7 +130,8 @@ export class SystemCalls {
     do this.#nextDescriptor += 1;
     while (this.#files.has(this.#nextDescriptor));
     const inode = this.#volume.inode(number)!;
-    this.#files.set(this.#nextDescriptor, { path: text, number, inode, flags, position: 0 });
+    const seenSyncFailures = this.#volume.countFailedSyncs(number);
+    this.#files.set(this.#nextDescriptor, { path: text, number, inode, flags, position: 0, seenSyncFailures });
     return this.#nextDescriptor;
   }
 
@@ -200,13 +200,16 @@ export class SystemCalls {
     }
     const file = this.#files.get(descriptor);
     if (file === undefined || (file.flags & ACCESS_MODES) === O_RDONLY) throw fileError('EBADF', 'write');
-    const fitting = this.#begin('write', file.path, { bytes: bytes.length }, bytes);
-    file.listener?.onUse();
+    const fileBytes = this.#volume.length(file.number);
     const isAppending = (file.flags & O_APPEND) !== 0;
     const isPositioned = typeof position === 'number' && position >= 0 && !isAppending;
-    if (isAppending) file.position = this.#volume.length(file.number);
+    if (isAppending) file.position = fileBytes;
     const offset = isPositioned ? position : file.position;
-    const length = this.#volume.write(file.number, offset, bytes.subarray(0, fitting));
+    const call = { syscall: 'write', path: file.path, bytes: bytes.length, place: { offset, fileBytes } };
+    const fault = this.#announce(call, bytes);
+    if (fault !== undefined && fault.fittingBytes === undefined) throw injectedError(call, fault);
+    file.listener?.onUse();
+    const length = this.#volume.write(file.number, offset, bytes.subarray(0, fault?.fittingBytes));
     this.#guest.listener.files?.onWritten(length);
     if (!isPositioned) file.position += length;
     if ((file.flags & (O_SYNC | O_DSYNC)) !== 0) this.fsync(descriptor);
@@ -309,26 +312,43 @@ export class SystemCalls {
    * outgoing messages are held back until it is.
    */
   fsync(descriptor: number): void {
-    this.#beginOn('fsync', descriptor);
-    this.#guest.syncs.syncWithoutWaiting();
+    this.#startSync(descriptor);
+    this.#guest.syncs.blockUntilDurable();
   }
 
   fdatasync(descriptor: number): void {
     this.fsync(descriptor);
   }
 
-  /** Like `fsync`, but calls back once the data is durable, or with an error. */
-  syncLater(descriptor: number, callBack: (error: Error | null) => void): void {
-    this.#beginOn('fsync', descriptor);
-    const isOpen = (number: number): boolean =>
-      this.#guest.machine.guests.some((guest) =>
-        [...systemCallsOf(guest).#files.values()].some((file) => file.number === number),
-      );
+  /** Like `fsync`, but calls back once the data is durable. If the sync fails, it throws instead. */
+  syncLater(descriptor: number, callBack: () => void): void {
+    this.#startSync(descriptor);
     const onSynced = this.#guest.listener.files?.onPostponed();
-    this.#volume.sync(isOpen, (error) => {
-      onSynced?.(error !== undefined);
-      callBack(error === undefined ? null : fileError('EIO', 'fsync', {}, error));
+    this.#guest.syncs.whenDurable(() => {
+      onSynced?.();
+      callBack();
     });
+  }
+
+  /** As on Linux, a failed sync is reported once on each descriptor that had the file open at the time (fsync(2)). */
+  #startSync(descriptor: number): void {
+    const file = this.#files.get(descriptor);
+    if (file === undefined) throw fileError('EBADF', 'fsync');
+    const fault = this.#announce({ syscall: 'fsync', path: file.path });
+    file.listener?.onUse();
+    this.#volume.drawSyncFailure(file.number, fault !== undefined);
+    const failureCount = this.#volume.countFailedSyncs(file.number);
+    if (failureCount > file.seenSyncFailures) {
+      file.seenSyncFailures = failureCount;
+      throw fileError('EIO', 'fsync', {}, new DiskError('EIO', 'sync', file.path));
+    }
+    this.#volume.writeBack(file.number, file.inode.type, (number) => this.#isOpenOnMachine(number));
+  }
+
+  #isOpenOnMachine(number: number): boolean {
+    return this.#guest.machine.guests.some((guest) =>
+      [...systemCallsOf(guest).#files.values()].some((file) => file.number === number),
+    );
   }
 
   // File metadata.
@@ -612,6 +632,11 @@ export class SystemCalls {
     this.#beginOn('fchown', descriptor);
     if (!keepsOwner(user, group)) throw fileError('EPERM', 'fchown');
   }
+}
+
+function injectedError({ syscall, path: name, dest }: FileCall, { code }: FileCallFault): Error {
+  const paths = dest === undefined ? { path: name } : { path: name, dest };
+  return fileError(code, syscall, paths, new DiskError(code, 'write', name));
 }
 
 /** Whether these user and group ids leave the owner as it is. An id of -1 means "don't change". */

@@ -1,5 +1,5 @@
 /** Reports file-modifying system calls to the engine, and applies any `call-fault` to them. */
-import type { FileCall, FileCallFault, Guest } from '@barksim/processes';
+import { BLOCK_BYTES, type FileCall, type FileCallFault, type Guest } from '@barksim/processes';
 import { stopsCaller, type Interference } from '@barksim/sim-core';
 import { fileKind } from '@barksim/wire';
 import type { FileTracer } from '../../watch/activity/file-tracer.ts';
@@ -41,11 +41,18 @@ export class FileCalls {
     return interference.action === 'cut-write' ? this.#cut(call) : { code: 'EIO' };
   }
 
-  /** As on Linux, a short write returns the number of bytes that fit, and only the next write fails. */
-  #cut({ path, bytes = 0 }: FileCall): FileCallFault {
+  /**
+   * As on Linux, a short write returns the number of bytes that fit, and only the next write fails. A file can stop
+   * growing at any byte, but existing bytes are only replaced in whole blocks.
+   */
+  #cut({ path, bytes = 0, place }: FileCall): FileCallFault {
     if (bytes < 2) return { code: 'ENOSPC' };
+    const { offset, fileBytes } = place!;
+    const drawnEnd = offset + 1 + (this.#guest.randomUint32() % (bytes - 1));
+    const end = drawnEnd < fileBytes ? drawnEnd - (drawnEnd % BLOCK_BYTES) : drawnEnd;
+    if (end <= offset) return { code: 'ENOSPC' };
     this.#cutPath = path;
-    return { code: 'ENOSPC', fittingBytes: 1 + (this.#guest.randomUint32() % (bytes - 1)) };
+    return { code: 'ENOSPC', fittingBytes: end - offset };
   }
 
   /** Stops the process if a fault on its last file call requires it. Call before any I/O and after each event. */

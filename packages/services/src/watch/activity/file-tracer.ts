@@ -74,10 +74,10 @@ export class FileTracer implements FileListener {
   }
 
   /** Call this if the current system call finishes in the background. Returns a callback that traces its completion. */
-  onPostponed(): (isFailed: boolean) => void {
+  onPostponed(): () => void {
     const recorded = this.#current?.recorded;
     this.#current = undefined;
-    return (isFailed) => (isFailed ? recorded?.end('EIO', true) : recorded?.endSilently('done'));
+    return () => recorded?.endSilently('done');
   }
 
   /** Returns the call in progress, so that a fault can be attached to it. */

@@ -97,7 +97,7 @@ export class RoundController {
     const isRare = nowMicros - (times.get(to) ?? -Infinity) > this.#rounds.timeoutMicros / 2;
     times.set(to, nowMicros);
     if (isRare) this.#sentPpm = Math.max(this.#sentPpm, style.isFavorite(type) ? FAVORITE_PPM : style.rarePpm);
-    if (!nodes[from]!.disk.isClean) this.#sentPpm = Math.max(this.#sentPpm, style.unsyncedPpm);
+    if (nodes[from]!.disk.hasUnsyncedChanges) this.#sentPpm = Math.max(this.#sentPpm, style.unsyncedPpm);
   }
 
   /** Starts the next fault round if it is due. `node` is the node that handled the event, or -1. */
@@ -155,7 +155,7 @@ export class RoundController {
     const partners = this.#partnersOf(it);
     const replaced = this.#split(isOver ? 'nobody' : random.pick(splits), it, partners);
     // The node's latest messages may depend on writes that it can still lose.
-    const isUnsynced = this.#sentPpm > 0 && !this.#world.nodes[it]!.disk.isClean;
+    const isUnsynced = this.#sentPpm > 0 && this.#world.nodes[it]!.disk.hasUnsyncedChanges;
     const mayRestart = isUnsynced && !isOver && this.#style.unsyncedPpm > 0;
     if (mayRestart && random.chance(600_000)) this.#restart([it]);
     const overlap = this.#majority.filter((node) => lastMajority.includes(node));

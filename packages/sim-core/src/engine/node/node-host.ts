@@ -3,6 +3,7 @@ import type { Call, Interference } from '../../values/calls.ts';
 import type { SimClock } from '../../clock/sim-clock.ts';
 import type { Disk } from '../../disk/disk.ts';
 import type { ExternalFiles, ExternalSyncs } from '../../disk/external-files.ts';
+import type { PageCache } from '../../disk/page-cache.ts';
 import { SYNC, TIMER } from '../../events/event-kind.ts';
 import type { AddedCounts } from '../../values/extension-types.ts';
 import type { AnyFault } from '../../values/fault-data.ts';
@@ -300,8 +301,19 @@ class HostProbe implements RuntimeProbe {
     return this.#node.disk.attachFiles(files);
   }
 
+  usePageCache(): PageCache {
+    return this.#node.disk.usePageCache();
+  }
+
   isDiskClean(): boolean {
     return this.#node.disk.isClean;
+  }
+
+  finishBlockingSyncs(): void {
+    const { awaitingSync, disk, id } = this.#node;
+    disk.finishBlockingSyncs();
+    for (let item; (item = awaitingSync.take(disk.durableCount)) !== null;)
+      if (item.to !== NOTIFICATION) this.#world.transmit(id, item.to, item.code, item.payload);
   }
 
   stall(delay: Micros): void {

@@ -74,7 +74,7 @@ const kill: FaultDefinition<KillFault> = {
   begin({ writesBack = false }, nodes, world) {
     for (const node of nodes) {
       killProcess(node, world);
-      if (writesBack) node.disk.sync();
+      if (writesBack) node.disk.syncEverything();
     }
   },
   end: endOutages,

@@ -1,0 +1,152 @@
+/** What a sync covers in a Node.js process. `docs/reference/disk-contract.md` has the rules and their sources. */
+import { describe, expect, it } from 'vitest';
+import { SECOND, type Fault } from '@barksim/sim-core';
+import { runPrograms } from '../support/run-programs.ts';
+
+const CRASH: Fault = { kind: 'crash', nodes: [0], at: 3 * SECOND, until: 4 * SECOND };
+const SYNCS_FAIL = { kind: 'sync-fails', nodes: [0], ppm: 1_000_000, at: 1, until: SECOND } as const;
+
+const SYNC_FUNCTIONS = {
+  fsyncSync: '(file) => fs.fsyncSync(file)',
+  fsync: 'promisify(fs.fsync)',
+};
+
+describe.each(Object.entries(SYNC_FUNCTIONS))('%s', (_name, syncFunction) => {
+  /** Runs `steps` once, and returns what they print. The last line lists the files after a power loss. */
+  async function run(steps: string, faults: readonly Fault[] = []): Promise<readonly string[]> {
+    const main = `
+      import fs from 'node:fs';
+      import net from 'node:net';
+      import { setTimeout as sleep } from 'node:timers/promises';
+      import { promisify } from 'node:util';
+      const syncOpen = ${syncFunction};
+      const sync = (name) => syncOpen(fs.openSync(name));
+      const attempt = async (call) => { try { await call(); return 'ok'; } catch ({ code }) { return code; } };
+      const read = (name) => fs.readFileSync(name, 'utf8').replaceAll('\\0', '.');
+      const socket = net.connect(7, 'peer').on('error', () => {});
+      await sleep(100);
+      if (fs.existsSync('/tmp/has-run')) {
+        console.log(fs.readdirSync('/data').map((name) => name + '=' + read('/data/' + name)).join(' '));
+      } else {
+        fs.writeFileSync('/tmp/has-run', '');
+        fs.mkdirSync('/data');
+        process.chdir('/data');
+        await sync('/');
+        ${steps}
+      }
+      setInterval(() => {}, 1_000);`;
+    const peer = `import net from 'node:net'; net.createServer((socket) => socket.on('error', () => {})).listen(7);`;
+    const { output } = await runPrograms({ main, peer }, { faults: [...faults, CRASH] });
+    return output['main']!;
+  }
+
+  const WRITE_BOTH = "fs.writeFileSync('a', 'A'); fs.writeFileSync('b', 'B');";
+  const SAVE_OLD = "fs.writeFileSync('a', 'old'); await sync('a');";
+  const REPLACE = "fs.writeFileSync('next', 'new'); await sync('next'); fs.renameSync('next', 'a');";
+
+  it.each([
+    ["saves a new file's data and name, but no later name", `${WRITE_BOTH} await sync('a');`, 'a=A'],
+    ["saves earlier names, but not another file's data", `${WRITE_BOTH} await sync('b');`, 'a= b=B'],
+    ['of a directory saves names, but no data', `${WRITE_BOTH} await sync('.');`, 'a= b='],
+    ['does not save a later write', `${SAVE_OLD} fs.appendFileSync('a', '+');`, 'a=old'],
+    ['does not save a later rename', `${SAVE_OLD} ${REPLACE}`, 'a=old next=new'],
+    ['of a renamed file saves the rename', `${SAVE_OLD} ${REPLACE} await sync('a');`, 'a=new'],
+    ['of a directory saves a rename', `${SAVE_OLD} ${REPLACE} await sync('.');`, 'a=new'],
+    ['is not repeated by a later message', `${SAVE_OLD} ${REPLACE} socket.write('done');`, 'a=old next=new'],
+    [
+      'does not save the removal of another file',
+      `${WRITE_BOTH} await sync('b'); fs.unlinkSync('a'); await sync('b');`,
+      'a= b=B',
+    ],
+    [
+      'holds if the program exits right afterward',
+      `${WRITE_BOTH} await sync('a'); await sync('b'); process.exit(0);`,
+      'a=A b=B',
+    ],
+  ])('%s', async (_claim, steps, files) => {
+    expect(await run(steps)).toEqual([files]);
+  });
+
+  it('loses the data when it fails, although a retry succeeds and reads still return it', async () => {
+    const steps = `
+      await sleep(1_000);
+      ${SAVE_OLD}
+      await sleep(1_000);
+      fs.appendFileSync('a', '+lost');
+      console.log(await attempt(() => sync('a')));
+      await sleep(500);
+      console.log(await attempt(() => sync('a')), read('a'));
+      fs.appendFileSync('a', '+kept');
+      await sync('a');`;
+    const faults = [{ ...SYNCS_FAIL, at: 2 * SECOND, until: 2.5 * SECOND }];
+    expect(await run(steps, faults)).toEqual(['EIO', 'ok old+lost', 'a=old.....+kept']);
+  });
+
+  it("doesn't lose another file's data when it fails", async () => {
+    const steps = `${WRITE_BOTH} await sleep(500); await attempt(() => sync('a')); console.log(read('a') + read('b'));
+      await sleep(1_000);
+      await sync('b');`;
+    expect(await run(steps, [{ ...SYNCS_FAIL, at: SECOND / 2, cache: 'reverted' }])).toEqual(['B', 'a= b=B']);
+  });
+
+  it('reports a failure once on each descriptor that was open at the time', async () => {
+    const steps = `
+      ${WRITE_BOTH}
+      const other = fs.openSync('a');
+      await sleep(500);
+      await attempt(() => sync('a'));
+      await sleep(1_000);
+      for (const call of [() => sync('a'), () => syncOpen(other), () => syncOpen(other)]) console.log(await attempt(call));`;
+    expect(await run(steps, [{ ...SYNCS_FAIL, at: SECOND / 2 }])).toEqual(['ok', 'EIO', 'ok', 'a=']);
+  });
+});
+
+it('sends what a program wrote between fsyncSync and its exit', async () => {
+  const { output } = await runPrograms({
+    main: `
+      import fs from 'node:fs';
+      import net from 'node:net';
+      const socket = net.connect(7, 'peer');
+      setTimeout(() => {
+        fs.writeFileSync('a', 'A', { flush: true });
+        socket.write('saved');
+        process.exit(0);
+      }, 100);`,
+    peer: `import net from 'node:net';
+      net.createServer((socket) => socket.on('data', (bytes) => console.log(String(bytes)))).listen(7);`,
+  });
+  expect(output['peer']).toEqual(['saved']);
+});
+
+it("creates empty files after a crash that kept another file's data but lost its name", async () => {
+  const main = `
+    import fs from 'node:fs';
+    const name = 'file ' + Math.random();
+    fs.closeSync(fs.openSync(name, 'wx'));
+    console.log(fs.statSync(name).size);
+    fs.appendFileSync(name, 'data');
+    setInterval(() => {}, 1_000);`;
+  const nodes = Array.from({ length: 20 }, (_, node) => node);
+  const { output } = await runPrograms(Object.fromEntries(nodes.map((node) => [`n${node}`, main])), {
+    faults: [
+      { kind: 'reordered-writes', ppm: 500_000, at: 0, nodes, until: 5 * SECOND },
+      { ...CRASH, nodes },
+    ],
+  });
+  expect(Object.values(output)).toEqual(nodes.map(() => ['0', '0']));
+});
+
+it('frees the space of a deleted file once the deletion is synced', async () => {
+  const main = `
+    import fs from 'node:fs';
+    const printFreeBlocks = () => console.log(fs.statfsSync('/').bavail);
+    setTimeout(() => {
+      fs.writeFileSync('a', 'x'.repeat(20_000), { flush: true });
+      fs.unlinkSync('a');
+      printFreeBlocks();
+      fs.fsyncSync(fs.openSync('.'));
+      printFreeBlocks();
+    }, 100);`;
+  const faults = [{ kind: 'disk-full', nodes: [0], capacityBytes: 26_000, at: 1, until: SECOND }] as const;
+  expect((await runPrograms({ main }, { faults })).output['main']).toEqual(['1', '6']);
+});
