@@ -6,7 +6,7 @@ import type { Micros } from '../values/time.ts';
 import type { UnsyncedChange } from '../trace/facts.ts';
 import { DiskConditions } from './disk-conditions.ts';
 import type { DiskOwner } from './disk-owner.ts';
-import { countEffects, drawSurvival, KEPT, LOST, TORN, type Survival } from './power-loss.ts';
+import { countEffects, drawSurvival, KEPT, LOST, TORN, type Change, type Survival } from './power-loss.ts';
 import { drawLie } from './sync-outcome.ts';
 
 export interface ExternalFiles {
@@ -65,13 +65,17 @@ export class ExternalDisk implements ExternalSyncs {
     if (changes.length === 0) return [];
     const conditions = this.#disk.conditions ?? new DiskConditions();
     const stream = this.#owner.stream('power-loss');
-    const areData = changes.map(({ type }) => type === 'write');
-    const outcomes = withJournaledMetadata(changes, drawSurvival(areData, conditions, stream));
+    const outcomes = withJournaledMetadata(changes, drawSurvival(changes.map(toChange), conditions, stream));
     const count = (outcome: Survival): number => outcomes.filter((each) => each === outcome).length;
     countEffects({ kept: count(KEPT), torn: count(TORN) }, conditions, this.#owner);
     this.#files.losePower(outcomes, stream.next() >>> 0);
     return summarize(changes, outcomes);
   }
+}
+
+function toChange(change: UnsyncedChange): Change {
+  if (change.type === 'entry') return { type: 'other', file: undefined };
+  return { type: change.type === 'write' ? 'data' : 'truncation', file: change.name };
 }
 
 /** Mimics a journaling file system, where metadata is never torn and directory changes become durable in order. */

@@ -3,13 +3,16 @@
  *
  * - `partial-sync`: a random number of the oldest writes survive.
  * - `reordered-writes`: each write survives with some probability. With `survivors: 'metadata'`, file and log data is
- *   always lost. A lost append followed by a surviving one leaves an unreadable record in the log. Truncations and
- *   compactions survive if a later append to the log does.
+ *   always lost. A lost append followed by a surviving one leaves an unreadable record in the log.
  * - `torn-write`: like `partial-sync`, but the next write is torn. A torn log record is unreadable. Each sector of a
- *   torn file write is written, missing or garbled, as in FoundationDB's non-durable files. Rewriting a log record in
- *   place cannot tear it, because the bytes do not change.
+ *   torn file write is written or missing. Rewriting a log record in place cannot tear it, because the bytes do not
+ *   change.
+ *
+ * Sectors are atomic, and data only survives together with the earlier truncations of its file or log.
+ * `docs/reference/disk-contract.md` has the sources of these rules.
  */
 import type { RandomStream } from '../random/stream.ts';
+import { ByteImage } from './byte-image.ts';
 import { SECTOR_BYTES } from './damage.ts';
 import type { DiskConditions } from './disk-conditions.ts';
 import type { DiskOwner } from './disk-owner.ts';
@@ -17,6 +20,8 @@ import {
   APPEND,
   CELL_WRITE,
   COMPACT,
+  FILE_REMOVE,
+  FILE_TRUNCATE,
   FILE_WRITE,
   REWRITE,
   TRUNCATE,
@@ -24,16 +29,25 @@ import {
   type PendingWrites,
 } from './pending-writes.ts';
 import type { SimCell } from './sim-cell.ts';
-import type { SimFile } from './sim-file.ts';
+import { applyToImage, SimFile } from './sim-file.ts';
 import { NOT_WRITTEN, type SimLog } from './sim-log.ts';
 
 const DATA_WRITES: ReadonlySet<number> = new Set([APPEND, REWRITE, FILE_WRITE]);
+const TRUNCATIONS: ReadonlySet<number> = new Set([TRUNCATE, COMPACT, FILE_TRUNCATE, FILE_REMOVE]);
 
 export const LOST = 0;
 export const KEPT = 1;
 export const TORN = 2;
 
 export type Survival = typeof LOST | typeof KEPT | typeof TORN;
+
+/** An unsynced change to a simulated or a real file. */
+export interface Change {
+  /** `other` stands for all metadata except truncations. */
+  readonly type: 'data' | 'truncation' | 'other';
+  /** Any value that identifies the file or log. */
+  readonly file: unknown;
+}
 
 export interface Survivors {
   /** Number of writes that survived completely. */
@@ -49,13 +63,20 @@ export function writeBackPartially(
 ): Survivors {
   const writes = pending.all();
   const outcomes = drawOutcomes(writes, conditions, stream);
+  const cachedBytes = new CachedBytes();
   let kept = 0;
   let torn = 0;
   for (const [position, write] of writes.entries()) {
-    if (outcomes[position] === KEPT) {
+    const outcome = outcomes[position]!;
+    const cached = cachedBytes.follow(write, outcome);
+    if (outcome === KEPT) kept += 1;
+    if (cached !== undefined && write.kind === FILE_WRITE && outcome !== LOST) {
+      pending.dropOldest();
+      writeSectors(write, cached, () => outcome === KEPT || stream.chance(500_000));
+      if (outcome === TORN) torn += 1;
+    } else if (outcome === KEPT) {
       pending.makeOldestDurable();
-      kept += 1;
-    } else if (outcomes[position] === TORN && tear(pending, write, conditions.tearsCells, stream)) {
+    } else if (outcome === TORN && tear(pending, write, conditions.tearsCells)) {
       torn += 1;
     } else {
       pending.dropOldest();
@@ -65,6 +86,36 @@ export function writeBackPartially(
   return { kept, torn };
 }
 
+/**
+ * Replays the page cache's view of each file, from the first change that doesn't survive. The disk gets whole sectors
+ * from the cache, so a surviving write also saves the earlier writes to its sectors.
+ */
+class CachedBytes {
+  readonly #images = new Map<SimFile, ByteImage>();
+
+  /** Returns the file's cached bytes after the write, or undefined if they equal the durable ones. */
+  follow(write: PendingWrite, outcome: Survival): ByteImage | undefined {
+    const { file } = write;
+    if (!(file instanceof SimFile)) return undefined;
+    let image = this.#images.get(file);
+    if (image === undefined) {
+      if (outcome === KEPT) return undefined;
+      image = new ByteImage();
+      image.load(file.durableSave().durable);
+      this.#images.set(file, image);
+    }
+    applyToImage(write, image);
+    return image;
+  }
+}
+
+/** Copies the sectors that a file write touches from the cache to the disk. */
+function writeSectors({ file, index, value }: PendingWrite, cached: ByteImage, survives: () => boolean): void {
+  const end = index + (value as Uint8Array).length;
+  for (let offset = index - (index % SECTOR_BYTES); offset < end; offset += SECTOR_BYTES)
+    if (survives()) (file as SimFile).makeWriteDurable(offset, cached.read(offset, SECTOR_BYTES));
+}
+
 /** Updates the coverage counters of the faults that let unsynced writes survive a power loss. */
 export function countEffects({ kept, torn }: Survivors, conditions: DiskConditions, owner: DiskOwner): void {
   if (kept > 0 && conditions.keepsPrefix) owner.hadEffect('partial-sync');
@@ -72,17 +123,12 @@ export function countEffects({ kept, torn }: Survivors, conditions: DiskConditio
   if (torn > 0) owner.hadEffect('torn-write');
 }
 
-/** Makes part of the oldest write durable. If the write is atomic, does nothing and returns false. */
-function tear(pending: PendingWrites, write: PendingWrite, tearsCells: boolean, stream: RandomStream): boolean {
+/** Tears the oldest write, which is to a log or cell. If the write is atomic, does nothing and returns false. */
+function tear(pending: PendingWrites, write: PendingWrite, tearsCells: boolean): boolean {
   if (write.kind === APPEND || (write.kind === REWRITE && write.index > (write.file as SimLog).durableLastIndex)) {
     const log = write.file as SimLog;
     pending.makeOldestDurable();
     log.damageDurable({ label: NOT_WRITTEN, index: log.durableLastIndex, code: 'ETORN' });
-    return true;
-  }
-  if (write.kind === FILE_WRITE) {
-    pending.dropOldest();
-    tearFileWrite(write.file as SimFile, write.index, write.value as Uint8Array, stream);
     return true;
   }
   if (write.kind === CELL_WRITE && tearsCells && write.value !== undefined) {
@@ -93,59 +139,41 @@ function tear(pending: PendingWrites, write: PendingWrite, tearsCells: boolean, 
   return false;
 }
 
-/** Tears a file write. Each sector is written (40%), missing (40%) or garbled (20%). */
-function tearFileWrite(file: SimFile, offset: number, bytes: Uint8Array, stream: RandomStream): void {
-  let at = 0;
-  while (at < bytes.length) {
-    const end = Math.min(bytes.length, at + SECTOR_BYTES - ((offset + at) % SECTOR_BYTES));
-    const outcome = stream.int(0, 4);
-    if (outcome < 2) file.makeWriteDurable(offset + at, bytes.slice(at, end));
-    else if (outcome === 4) file.makeWriteDurable(offset + at, garbled(bytes.slice(at, end), stream));
-    at = end;
-  }
-}
-
-/** Overwrites a prefix, a suffix or all of `bytes` with random data. */
-function garbled(bytes: Uint8Array, stream: RandomStream): Uint8Array {
-  const side = stream.int(0, 2);
-  const border = stream.int(0, bytes.length - 1);
-  const from = side === 0 ? border : 0;
-  const to = side === 1 ? border + 1 : bytes.length;
-  for (let at = from; at < to; at += 1) bytes[at] = stream.next() & 0xff;
-  return bytes;
-}
-
-/** Randomly decides whether each unsynced write is kept, lost or torn. `areData` is false for metadata writes. */
-export function drawSurvival(
-  areData: readonly boolean[],
-  conditions: DiskConditions,
-  stream: RandomStream,
-): Survival[] {
+/** Randomly decides whether each unsynced change is kept, lost or torn. */
+export function drawSurvival(changes: readonly Change[], conditions: DiskConditions, stream: RandomStream): Survival[] {
   const { keepsPrefix, scatterPpm, scattersData, tears } = conditions;
-  const length = keepsPrefix || tears ? stream.int(0, areData.length) : 0;
-  const outcomes: Survival[] = areData.map((_, position) => (position < length ? KEPT : LOST));
+  const length = keepsPrefix || tears ? stream.int(0, changes.length) : 0;
+  const outcomes: Survival[] = changes.map((_, position) => (position < length ? KEPT : LOST));
   if (scatterPpm > 0) {
-    for (const [position, isData] of areData.entries()) {
+    for (const [position, { type }] of changes.entries()) {
       const survives = stream.chance(scatterPpm);
-      if (survives && (scattersData || !isData)) outcomes[position] = KEPT;
+      if (survives && (scattersData || type !== 'data')) outcomes[position] = KEPT;
     }
   }
-  if (tears && length < areData.length && outcomes[length] === LOST) outcomes[length] = TORN;
+  if (tears && length < changes.length && outcomes[length] === LOST) outcomes[length] = TORN;
+  keepEarlierTruncations(changes, outcomes);
   return outcomes;
+}
+
+/** Data that was written after a truncation goes to new blocks, so it can't appear in the file without it. */
+function keepEarlierTruncations(changes: readonly Change[], outcomes: Survival[]): void {
+  const filesWithData = new Set<unknown>();
+  for (let position = changes.length - 1; position >= 0; position -= 1) {
+    const { type, file } = changes[position]!;
+    if (type === 'data' && outcomes[position] !== LOST) filesWithData.add(file);
+    if (type === 'truncation' && filesWithData.has(file)) outcomes[position] = KEPT;
+  }
 }
 
 function drawOutcomes(writes: readonly PendingWrite[], conditions: DiskConditions, stream: RandomStream): Survival[] {
-  const areData = writes.map(({ kind }) => DATA_WRITES.has(kind));
-  const outcomes = drawSurvival(areData, conditions, stream);
-  // An append can only survive if the truncations and compactions before it do.
-  const survivingLogs = new Set<unknown>();
-  for (let position = writes.length - 1; position >= 0; position -= 1) {
-    const { kind, file } = writes[position] as PendingWrite;
-    if (kind === APPEND && outcomes[position] !== LOST) survivingLogs.add(file);
-    if ((kind === TRUNCATE || kind === COMPACT) && survivingLogs.has(file)) outcomes[position] = KEPT;
-  }
+  const outcomes = drawSurvival(writes.map(toChange), conditions, stream);
   loseAfterBarriers(writes, outcomes);
   return outcomes;
+}
+
+function toChange({ kind, file }: PendingWrite): Change {
+  if (DATA_WRITES.has(kind)) return { type: 'data', file };
+  return { type: TRUNCATIONS.has(kind) ? 'truncation' : 'other', file };
 }
 
 /** Discards all writes after a barrier if a write before it does not survive. */

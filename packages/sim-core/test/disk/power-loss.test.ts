@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { DiskError } from '../../src/index.ts';
 import type { SimDisk } from '../../src/disk/sim-disk.ts';
+import { NOT_WRITTEN } from '../../src/disk/sim-log.ts';
 import { worldOf } from '../support/inbox-worlds.ts';
 import { diskOfItsOwn, syncNow } from '../support/disk-of-its-own.ts';
 
@@ -119,7 +120,7 @@ describe('a power loss', () => {
     expect(outcomes({ tears: true, tearsCells: true }, write, read)).toEqual(['ECORRUPT', 'new']);
   });
 
-  it('tears a file write into sectors that are new, old or garbled', () => {
+  it('tears a file write into sectors that are either new or old', () => {
     const fates = new Set<string>();
     for (let seed = 0; seed < 60; seed += 1) {
       const { disk } = diskOfItsOwn(String(seed));
@@ -144,7 +145,36 @@ describe('a power loss', () => {
         else fates.add('noise');
       }
     }
-    expect([...fates].toSorted()).toEqual(['new', 'noise', 'old']);
+    expect([...fates].toSorted()).toEqual(['new', 'old']);
+  });
+
+  const readText = (disk: SimDisk): string => Buffer.from(disk.file('data').read(0, 9)).toString();
+
+  it('never keeps a write without the earlier writes to its sector', () => {
+    const write = (disk: SimDisk): void => {
+      for (const [offset, text] of ['a', 'b', 'c'].entries()) disk.file('data').write(offset, Buffer.from(text));
+    };
+    expect(outcomes({ scatterPpm: 500_000 }, write, readText)).toEqual(['', 'a', 'ab', 'abc']);
+  });
+
+  it("never mixes a file's old data with data written after a truncation", () => {
+    const write = (disk: SimDisk): void => {
+      disk.file('data').write(0, Buffer.from('old data'));
+      syncNow(disk);
+      disk.file('data').truncate(0);
+      disk.file('data').write(0, Buffer.from('new'));
+    };
+    expect(outcomes({ scatterPpm: 500_000 }, write, readText)).toEqual(['', 'new', 'old data']);
+  });
+
+  it('leaves a torn cell torn, even after a rollback', () => {
+    const { disk } = diskOfItsOwn();
+    disk.cell('term').write(1);
+    syncNow(disk);
+    disk.cellsWithPrefix('term')[0]!.damageDurable({ label: NOT_WRITTEN, value: undefined, code: 'ECORRUPT' });
+    disk.takeImage('snapshot');
+    disk.rollBack('snapshot');
+    expect(() => disk.cell('term').read()).toThrow('ECORRUPT');
   });
 
   it('discards writes that a sync falsely reported as durable, unless a later sync saved them', () => {

@@ -54,7 +54,7 @@ const partialSync: FaultDefinition<PartialSyncFault> = {
 
 /**
  * Tears a write during a power loss. Reading a torn log record fails with ETORN. In a torn file write, each sector ends
- * up written, missing or garbled. Values stored with `disk.cell()` stay atomic unless `tearsCells` is set.
+ * up written or missing. Values stored with `disk.cell()` stay atomic unless `tearsCells` is set.
  */
 export interface TornWriteFault extends NodesFault {
   readonly kind: 'torn-write';
@@ -65,7 +65,7 @@ const tornWrite: FaultDefinition<TornWriteFault> = {
   kind: 'torn-write',
   family: 'disks',
   summary: 'a random number of the oldest unsynced writes survive a power loss, and the next one is torn',
-  source: "FoundationDB's non-durable files (AsyncFileNonDurable.actor.h); Pillai et al., OSDI 2014",
+  source: 'Pillai et al., All File Systems Are Not Created Equal, OSDI 2014',
   fields: [NODES_FIELD, flag('tearsCells', 'even `disk.cell()` writes, which are normally atomic, can be torn')],
   // A torn append or file write loses only unsynced data. A torn cell also loses its old value.
   damagesDurable: ({ tearsCells }) => tearsCells === true,
