@@ -25,7 +25,6 @@ export {
   type ProcessState,
 } from './machine/process-program.ts';
 export { durableFile } from './files/durable-file.ts';
-export { BLOCK_BYTES } from './files/volume.ts';
 export { asHarness, type Device } from './guest/device.ts';
 export { copyDatabases, queryCopy, type SqliteQuery } from './sqlite/database-copies.ts';
 export { createDatabase } from './sqlite/create-database.ts';

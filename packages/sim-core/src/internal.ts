@@ -15,6 +15,7 @@ export { loadWorld, saveWorld } from './timeline/checkpoint.ts';
 export * from './timeline/explanation.ts';
 export * from './timeline/inspection.ts';
 export type { DiskImage } from './disk/sim-disk.ts';
+export { BLOCK_BYTES } from './disk/damage.ts';
 export type { ExternalFiles, ExternalSyncs } from './disk/external-files.ts';
 export type { PageCache } from './disk/page-cache.ts';
 export { lookUp, type StatePath } from './timeline/state-path.ts';

@@ -25,9 +25,11 @@ export function writeAtomically(target: string, text: string): void {
     return;
   }
   try {
-    fs.writeFileSync(unfinished, text);
     const replaced = fs.lstatSync(target, { throwIfNoEntry: false });
-    if (replaced?.isFile()) fs.chmodSync(unfinished, replaced.mode);
+    const mode = replaced?.isFile() ? replaced.mode : undefined;
+    fs.writeFileSync(unfinished, text, { mode });
+    // The umask may have removed some permissions.
+    if (mode !== undefined) fs.chmodSync(unfinished, mode);
     fs.renameSync(unfinished, target);
   } catch (error) {
     fs.rmSync(unfinished, { force: true });

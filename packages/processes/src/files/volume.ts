@@ -9,7 +9,7 @@
  */
 import path from 'node:path';
 import { DiskError, type Cell, type Disk, type File } from '@barksim/sim-core';
-import type { PageCache } from '@barksim/sim-core/internal';
+import { BLOCK_BYTES, type PageCache } from '@barksim/sim-core/internal';
 import { fileError } from '../errors/system-error.ts';
 import type { GuestMachine } from '../guest/guest-machine.ts';
 import type { Guest } from '../guest/guest.ts';
@@ -27,8 +27,6 @@ import {
   type Table,
 } from './volume-format.ts';
 
-/** Files occupy whole blocks. */
-export const BLOCK_BYTES = 4_096;
 /** Maximum number of symbolic links in a path, as in Linux. */
 const MAX_LINKS = 40;
 
@@ -108,17 +106,21 @@ export class Volume {
   readonly #guest: Guest;
   readonly #shared: SharedFileState;
   readonly #pageCache: PageCache;
+  readonly #isOpen: (inode: number) => boolean;
   /** The real files that the process has used. Their inodes are -1, -2 and so on. */
   readonly #packageFiles: string[];
   /** The timestamp of the real files and the initial directories. */
   readonly #installedMillis: number;
   readonly #firstTable: Table;
 
-  /** For a worker thread, pass its main thread's volume. */
-  constructor(guest: Guest, ofMainThread?: Volume) {
+  /** `isOpen` says whether any process has an inode open. For a worker thread, pass its main thread's volume. */
+  constructor(guest: Guest, isOpen: (inode: number) => boolean, ofMainThread?: Volume) {
     this.#guest = guest;
+    this.#isOpen = isOpen;
     this.#shared = sharedFileStateOf(guest.machine);
     this.#pageCache = guest.probe.usePageCache();
+    // A program that stops when a sync fails is correct, so its next process must not read the lost data.
+    if (ofMainThread === undefined) this.#pageCache.evictLostData();
     this.#packageFiles = ofMainThread === undefined ? [] : ofMainThread.#packageFiles;
     this.#installedMillis = Math.max(0, guest.clock.startMillis - PROJECT_AGE_MILLIS);
     this.#firstTable = createTable(this.#installedMillis);
@@ -392,7 +394,8 @@ export class Volume {
     if (isDirectory !== (syscall === 'rmdir'))
       throw fileError(isDirectory ? 'EISDIR' : 'ENOTDIR', syscall, { path: name });
     const { [target]: _removed, ...names } = table.names;
-    this.#save(syscall, name, this.#dropIfUnlinked({ ...table, names }, inode));
+    const after = this.#dropIfUnlinked({ ...table, names }, inode);
+    this.#save(syscall, name, after, inode in after.inodes ? inode : undefined);
   }
 
   /** Returns the names in a directory, sorted. */
@@ -440,6 +443,8 @@ export class Volume {
 
   /** Returns the number of bytes written, which can be fewer than requested if the disk is nearly full. */
   write(inode: number, offset: number, bytes: Uint8Array): number {
+    // As ext4 does, commit pending deletions before giving up on a full disk.
+    if (this.#use('write', undefined, (disk) => disk.freeBytes()) < bytes.length) this.#reclaimSpace();
     const length = this.#file('write', inode, (file) => writeWhatFits(file, offset, bytes));
     if (length < bytes.length)
       this.#guest.note(() => `the disk is full: a write stores only ${length} of ${bytes.length} bytes`);
@@ -464,27 +469,36 @@ export class Volume {
    * directory, these are all directory changes. For a file, they are its contents, and the directory changes up to its
    * own last one.
    */
-  writeBack(inode: number, type: FileType, isOpen: (inode: number) => boolean): void {
-    const { inodes } = this.#table('fsync');
-    const lastVersion = type === 'directory' ? Infinity : (inodes[inode]?.changedInVersion ?? 0);
+  writeBack(opened: number, type: FileType): void {
+    const { inodes, names } = this.#table('fsync');
+    // A project file moves to a new inode when it is first modified, maybe through another descriptor.
+    const inode = opened < 0 ? (names[this.#packageFiles[-1 - opened]!] ?? opened) : opened;
     this.#pageCache.writeBackFile(fileOfInode(inode));
-    const hasAllEntries = this.#pageCache.writeBackCell<Table>(TABLE_CELL, ({ version }) => version <= lastVersion);
-    if (hasAllEntries) this.#freeDeleted((each) => inodes[each] !== undefined || isOpen(each));
+    this.#writeBackEntries(type === 'directory' ? Infinity : (inodes[inode]?.changedInVersion ?? 0));
   }
 
-  /** Frees the space of deleted files. That can't happen before their deletion is synced, as a crash could undo it. */
-  #freeDeleted(isInUse: (inode: number) => boolean): void {
-    const unnamed = (this.#shared.unnamed ??= new Set(
-      this.#use('fsync', undefined, (disk) => disk.fileNames()).map(inodeOfFile),
-    ));
-    const deleted = [...unnamed].filter((inode) => !isInUse(inode));
+  #reclaimSpace(): void {
+    if (this.#listDeleted().length > 0) this.#writeBackEntries(Infinity);
+  }
+
+  /** Returns the deleted files that still take up space, although no process has them open. */
+  #listDeleted(): number[] {
+    const { inodes } = this.#table('fsync');
+    this.#shared.unnamed ??= new Set(this.#use('fsync', undefined, (disk) => disk.fileNames()).map(inodeOfFile));
+    return [...this.#shared.unnamed].filter((inode) => inodes[inode] === undefined && !this.#isOpen(inode));
+  }
+
+  /** Also frees the space of deleted files. That can't happen sooner, because a crash could bring them back. */
+  #writeBackEntries(lastVersion: number): void {
+    const hasAllEntries = this.#pageCache.writeBackCell<Table>(TABLE_CELL, ({ version }) => version <= lastVersion);
+    const deleted = hasAllEntries ? this.#listDeleted() : [];
     if (deleted.length === 0) return;
     this.#use('fsync', undefined, (disk) => {
       disk.barrier();
       for (const inode of deleted) {
         disk.file(fileOfInode(inode)).remove();
         this.#pageCache.writeBackFile(fileOfInode(inode));
-        unnamed.delete(inode);
+        this.#shared.unnamed!.delete(inode);
       }
       // A new file may get one of these numbers, and must not inherit the data.
       disk.barrier();

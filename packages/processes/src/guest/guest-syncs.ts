@@ -50,11 +50,11 @@ export class GuestSyncs {
     const { exposedQueue } = this.#guest.machine;
     const sync = exposedQueue.beginSync();
     this.#synchronousSyncs += 1;
-    this.#guest.use(({ disk }) => disk.barrier());
     this.whenDurable(() => {
       this.#synchronousSyncs -= 1;
       exposedQueue.endSync(sync);
     });
+    this.#guest.use(({ disk }) => disk.barrier());
   }
 }
 

@@ -9,7 +9,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path/posix';
-import { BLOCK_BYTES } from '../files/volume.ts';
+import { BLOCK_BYTES } from '@barksim/sim-core/internal';
 import { fillWithRandomBytes } from '../globals/randomness.ts';
 import { wallMillis } from '../globals/virtual-date.ts';
 import { currentGuest } from '../guest/current-guest.ts';

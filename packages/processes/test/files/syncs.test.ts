@@ -22,7 +22,7 @@ describe.each(Object.entries(SYNC_FUNCTIONS))('%s', (_name, syncFunction) => {
       const syncOpen = ${syncFunction};
       const sync = (name) => syncOpen(fs.openSync(name));
       const attempt = async (call) => { try { await call(); return 'ok'; } catch ({ code }) { return code; } };
-      const read = (name) => fs.readFileSync(name, 'utf8').replaceAll('\\0', '.');
+      const read = (name) => fs.readFileSync(name, 'utf8').replaceAll(/\\0+/g, '(zeros)').replaceAll(/-+/g, '-');
       const socket = net.connect(7, 'peer').on('error', () => {});
       await sleep(100);
       if (fs.existsSync('/tmp/has-run')) {
@@ -48,6 +48,11 @@ describe.each(Object.entries(SYNC_FUNCTIONS))('%s', (_name, syncFunction) => {
     ["saves a new file's data and name, but no later name", `${WRITE_BOTH} await sync('a');`, 'a=A'],
     ["saves earlier names, but not another file's data", `${WRITE_BOTH} await sync('b');`, 'a= b=B'],
     ['of a directory saves names, but no data', `${WRITE_BOTH} await sync('.');`, 'a= b='],
+    [
+      'saves the removal of a second name',
+      `${SAVE_OLD} fs.linkSync('a', 'b'); fs.unlinkSync('a'); await sync('b');`,
+      'b=old',
+    ],
     ['does not save a later write', `${SAVE_OLD} fs.appendFileSync('a', '+');`, 'a=old'],
     ['does not save a later rename', `${SAVE_OLD} ${REPLACE}`, 'a=old next=new'],
     ['of a renamed file saves the rename', `${SAVE_OLD} ${REPLACE} await sync('a');`, 'a=new'],
@@ -67,19 +72,27 @@ describe.each(Object.entries(SYNC_FUNCTIONS))('%s', (_name, syncFunction) => {
     expect(await run(steps)).toEqual([files]);
   });
 
-  it('loses the data when it fails, although a retry succeeds and reads still return it', async () => {
+  it.each([
+    ['loses the data when it fails, although a retry succeeds and reads still return it', 4_096, 'old(zeros)-+kept'],
+    ['saves the data of a failed sync after all, if its page is written again', 1, 'old+lost-+kept'],
+  ])('%s', async (_claim, paddingBytes, contents) => {
     const steps = `
       await sleep(1_000);
       ${SAVE_OLD}
       await sleep(1_000);
-      fs.appendFileSync('a', '+lost');
+      fs.appendFileSync('a', '+lost' + '-'.repeat(${paddingBytes}));
       console.log(await attempt(() => sync('a')));
       await sleep(500);
       console.log(await attempt(() => sync('a')), read('a'));
       fs.appendFileSync('a', '+kept');
       await sync('a');`;
     const faults = [{ ...SYNCS_FAIL, at: 2 * SECOND, until: 2.5 * SECOND }];
-    expect(await run(steps, faults)).toEqual(['EIO', 'ok old+lost', 'a=old.....+kept']);
+    expect(await run(steps, faults)).toEqual(['EIO', 'ok old+lost-', `a=${contents}`]);
+  });
+
+  it('saves nothing on a disk that lies, even if the program exits right afterward', async () => {
+    const steps = `await sleep(500); ${SAVE_OLD} process.exit(0);`;
+    expect(await run(steps, [{ ...SYNCS_FAIL, kind: 'sync-lies', at: SECOND / 2 }])).toEqual(['']);
   });
 
   it("doesn't lose another file's data when it fails", async () => {
@@ -136,7 +149,7 @@ it("creates empty files after a crash that kept another file's data but lost its
   expect(Object.values(output)).toEqual(nodes.map(() => ['0', '0']));
 });
 
-it('frees the space of a deleted file once the deletion is synced', async () => {
+it('frees the space of a deleted file once the deletion is synced, or the space is needed', async () => {
   const main = `
     import fs from 'node:fs';
     const printFreeBlocks = () => console.log(fs.statfsSync('/').bavail);
@@ -146,7 +159,24 @@ it('frees the space of a deleted file once the deletion is synced', async () => 
       printFreeBlocks();
       fs.fsyncSync(fs.openSync('.'));
       printFreeBlocks();
+      fs.writeFileSync('b', 'x'.repeat(20_000));
+      fs.unlinkSync('b');
+      fs.writeFileSync('c', 'x'.repeat(20_000));
+      printFreeBlocks();
     }, 100);`;
   const faults = [{ kind: 'disk-full', nodes: [0], capacityBytes: 26_000, at: 1, until: SECOND }] as const;
-  expect((await runPrograms({ main }, { faults })).output['main']).toEqual(['1', '6']);
+  expect((await runPrograms({ main }, { faults })).output['main']).toEqual(['1', '6', '1']);
+});
+
+it('saves a change to a project file through a descriptor that was opened before it', async () => {
+  const main = `
+    import fs from 'node:fs';
+    const file = new URL('data.txt', import.meta.url);
+    console.log(fs.readFileSync(file, 'utf8'));
+    const descriptor = fs.openSync(file);
+    fs.appendFileSync(file, '+');
+    fs.fsyncSync(descriptor);
+    setInterval(() => {}, 1_000);`;
+  const { output } = await runPrograms({ main }, { files: { 'data.txt': 'old' }, faults: [CRASH] });
+  expect(output['main']).toEqual(['old', 'old+']);
 });

@@ -3,6 +3,9 @@
 /** The sector size. Torn writes and unreadable ranges affect individual sectors. */
 export const SECTOR_BYTES = 512;
 
+/** The size of a page in the cache, and of a file system block. */
+export const BLOCK_BYTES = 4_096;
+
 /** Damage to a byte range in a file. */
 export interface FilePatch {
   /** The label of the fault that caused the damage. The damage is removed when that fault ends. */

@@ -75,7 +75,8 @@ export class ExternalDisk implements ExternalSyncs {
 
 function toChange(change: UnsyncedChange): Change {
   if (change.type === 'entry') return { type: 'other', file: undefined };
-  return { type: change.type === 'write' ? 'data' : 'truncation', file: change.name };
+  if (change.type === 'write') return { type: 'data', file: change.name };
+  return { type: change.bytes === 0 ? 'removal' : 'other', file: change.name };
 }
 
 /** Mimics a journaling file system, where metadata is never torn and directory changes become durable in order. */

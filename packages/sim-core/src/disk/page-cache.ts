@@ -5,6 +5,7 @@
  * As on Linux, a write is first *dirty*. Writeback hands it to the disk, and the disk's next sync makes it durable.
  * Dirty writes don't count for `sendWhenDurable` and `whenDurable`, so neither syncs anything on the program's behalf.
  */
+import { BLOCK_BYTES } from './damage.ts';
 import type { DiskOwner } from './disk-owner.ts';
 import { FILE_WRITE, type PendingWrite, type Stored } from './pending-writes.ts';
 import type { SimCell } from './sim-cell.ts';
@@ -15,12 +16,14 @@ import { drawSyncFailure } from './sync-outcome.ts';
 export interface PageCache {
   /** Hands a file's dirty writes to the disk. */
   writeBackFile(name: string): void;
-  /** Hands a cell's dirty values to the disk, up to the last one that is covered. Returns whether that was all. */
+  /** Hands a cell's dirty values to the disk, up to the first one that isn't covered. Returns whether that was all. */
   writeBackCell<Value>(name: string, isCovered: (value: Value) => boolean): boolean;
   /** Randomly decides whether a `sync-fails` fault hits a sync of this file. If so, the file's dirty data is lost. */
   drawSyncFailure(name: string): boolean;
-  /** Loses a file's dirty data, as a failed sync does. Reads still return the data until the program ends. */
+  /** Loses a file's dirty data, as a failed sync does. Reads still return the data until `evictLostData` is called. */
   failSync(name: string): void;
+  /** Drops the data that `failSync` lost from the cache, so that reads return what was saved. */
+  evictLostData(): void;
 }
 
 interface DirtyWrite extends PendingWrite {
@@ -35,8 +38,8 @@ export class SimPageCache implements PageCache {
   readonly #owner: DiskOwner;
   /** The dirty writes to each file and cell, oldest first. */
   readonly #dirty = new Map<Stored, DirtyWrite[]>();
-  /** The files to evict from the cache when the program ends. */
-  readonly #failedFiles = new Set<SimFile>();
+  /** The files whose cached bytes a failed sync has lost, and whether `evictLostData` drops those bytes. */
+  readonly #failedFiles = new Map<Stored, { readonly isEvictable: boolean }>();
   #nextNumber = 0;
 
   constructor(disk: SimDisk, owner: DiskOwner) {
@@ -45,7 +48,8 @@ export class SimPageCache implements PageCache {
   }
 
   add(kind: number, file: Stored, index: number, value: unknown): void {
-    const write = { kind, file, index, value, isBarrier: false, number: this.#nextNumber };
+    const given = { kind, file, index, value, isBarrier: false, number: this.#nextNumber };
+    const write = kind === FILE_WRITE && this.#failedFiles.has(file) ? widenToPages(given) : given;
     this.#nextNumber += 1;
     this.length += 1;
     const writes = this.#dirty.get(file);
@@ -64,38 +68,40 @@ export class SimPageCache implements PageCache {
 
   writeBackCell<Value>(name: string, isCovered: (value: Value) => boolean): boolean {
     const cell = this.#disk.cell(name) as SimCell;
-    const last = this.#dirty.get(cell)?.findLast(({ value }) => isCovered(value as Value));
-    if (last !== undefined) this.#disk.submit(this.#take(cell, ({ number }) => number <= last.number));
-    return !this.#dirty.has(cell);
+    const firstLeft = this.#dirty.get(cell)?.find(({ value }) => !isCovered(value as Value));
+    const end = firstLeft?.number ?? Infinity;
+    // A program that never syncs its directories leaves many values behind, so don't scan them for nothing.
+    if (firstLeft !== this.#dirty.get(cell)?.[0]) this.#disk.submit(this.#take(cell, ({ number }) => number < end));
+    return firstLeft === undefined;
   }
 
   writeBackAll(): void {
     this.#disk.submit(this.all());
-    this.clear();
+    this.#dirty.clear();
+    this.length = 0;
   }
 
   drawSyncFailure(name: string): boolean {
     const { conditions } = this.#disk;
     const failure = conditions === null ? undefined : drawSyncFailure(conditions, this.#owner);
     if (failure === undefined) return false;
-    const file = this.#loseData(name);
+    const file = this.#loseData(name, false);
     if (failure.revertsCache) this.#evict(file);
     return true;
   }
 
   failSync(name: string): void {
-    this.#failedFiles.add(this.#loseData(name));
+    this.#loseData(name, true);
   }
 
-  /** Evicts the pages that `failSync` lost, so that a program that stops on the error restarts from what was saved. */
-  onProgramEnd(): void {
-    for (const file of this.#failedFiles) this.#evict(file);
-    this.#failedFiles.clear();
+  evictLostData(): void {
+    for (const [file, { isEvictable }] of this.#failedFiles) if (isEvictable) this.#evict(file as SimFile);
   }
 
-  /** Forgets all dirty writes. */
+  /** Empties the cache. */
   clear(): void {
     this.#dirty.clear();
+    this.#failedFiles.clear();
     this.length = 0;
   }
 
@@ -103,14 +109,16 @@ export class SimPageCache implements PageCache {
    * Linux marks pages as clean even if writing them failed, so no later sync saves them (Rebello et al., Can
    * Applications Recover from fsync Failures?, USENIX ATC 2020).
    */
-  #loseData(name: string): SimFile {
+  #loseData(name: string, isEvictable: boolean): SimFile {
     const file = this.#disk.file(name) as SimFile;
     this.#take(file, ({ kind }) => kind === FILE_WRITE);
+    this.#failedFiles.set(file, { isEvictable });
     return file;
   }
 
   #evict(file: SimFile): void {
-    file.reload(this.#disk.listUnsynced().filter((write) => write.file === file));
+    this.#disk.reload(file);
+    this.#failedFiles.delete(file);
   }
 
   /** Removes the matching dirty writes to a file or cell, and returns them. */
@@ -122,4 +130,11 @@ export class SimPageCache implements PageCache {
     this.length -= writes.length - left.length;
     return writes.filter(isTaken);
   }
+}
+
+/** Linux writes whole pages. So a write to a page that a failed sync has lost saves the rest of that page after all. */
+function widenToPages(write: DirtyWrite): DirtyWrite {
+  const start = write.index - (write.index % BLOCK_BYTES);
+  const end = Math.ceil((write.index + (write.value as Uint8Array).length) / BLOCK_BYTES) * BLOCK_BYTES;
+  return { ...write, index: start, value: (write.file as SimFile).pristine(start, end - start) };
 }

@@ -8,7 +8,7 @@
  *   torn file write is written or missing. Rewriting a log record in place cannot tear it, because the bytes do not
  *   change.
  *
- * Sectors are atomic, and data only survives together with the earlier truncations of its file or log.
+ * Sectors are atomic, and data only survives if an earlier change that emptied its file or shortened its log does.
  * `docs/reference/disk-contract.md` has the sources of these rules.
  */
 import type { RandomStream } from '../random/stream.ts';
@@ -33,7 +33,7 @@ import { applyToImage, SimFile } from './sim-file.ts';
 import { NOT_WRITTEN, type SimLog } from './sim-log.ts';
 
 const DATA_WRITES: ReadonlySet<number> = new Set([APPEND, REWRITE, FILE_WRITE]);
-const TRUNCATIONS: ReadonlySet<number> = new Set([TRUNCATE, COMPACT, FILE_TRUNCATE, FILE_REMOVE]);
+const REMOVALS: ReadonlySet<number> = new Set([TRUNCATE, COMPACT, FILE_REMOVE]);
 
 export const LOST = 0;
 export const KEPT = 1;
@@ -43,8 +43,8 @@ export type Survival = typeof LOST | typeof KEPT | typeof TORN;
 
 /** An unsynced change to a simulated or a real file. */
 export interface Change {
-  /** `other` stands for all metadata except truncations. */
-  readonly type: 'data' | 'truncation' | 'other';
+  /** A `removal` empties a file, or removes records from a log. All remaining metadata counts as `other`. */
+  readonly type: 'data' | 'removal' | 'other';
   /** Any value that identifies the file or log. */
   readonly file: unknown;
 }
@@ -111,9 +111,15 @@ class CachedBytes {
 
 /** Copies the sectors that a file write touches from the cache to the disk. */
 function writeSectors({ file, index, value }: PendingWrite, cached: ByteImage, survives: () => boolean): void {
+  const target = file as SimFile;
   const end = index + (value as Uint8Array).length;
-  for (let offset = index - (index % SECTOR_BYTES); offset < end; offset += SECTOR_BYTES)
-    if (survives()) (file as SimFile).makeWriteDurable(offset, cached.read(offset, SECTOR_BYTES));
+  for (let offset = index - (index % SECTOR_BYTES); offset < end; offset += SECTOR_BYTES) {
+    if (!survives()) continue;
+    // If a truncation was lost, the file is longer on the disk. The rest of the cached sector is zeros.
+    const sector = new Uint8Array(Math.min(SECTOR_BYTES, Math.max(cached.length, target.durableLength) - offset));
+    sector.set(cached.read(offset, SECTOR_BYTES));
+    target.makeWriteDurable(offset, sector);
+  }
 }
 
 /** Updates the coverage counters of the faults that let unsynced writes survive a power loss. */
@@ -151,17 +157,17 @@ export function drawSurvival(changes: readonly Change[], conditions: DiskConditi
     }
   }
   if (tears && length < changes.length && outcomes[length] === LOST) outcomes[length] = TORN;
-  keepEarlierTruncations(changes, outcomes);
+  keepEarlierRemovals(changes, outcomes);
   return outcomes;
 }
 
-/** Data that was written after a truncation goes to new blocks, so it can't appear in the file without it. */
-function keepEarlierTruncations(changes: readonly Change[], outcomes: Survival[]): void {
+/** Data that was written after a removal goes to new blocks, so it can't appear in the file without that removal. */
+function keepEarlierRemovals(changes: readonly Change[], outcomes: Survival[]): void {
   const filesWithData = new Set<unknown>();
   for (let position = changes.length - 1; position >= 0; position -= 1) {
     const { type, file } = changes[position]!;
     if (type === 'data' && outcomes[position] !== LOST) filesWithData.add(file);
-    if (type === 'truncation' && filesWithData.has(file)) outcomes[position] = KEPT;
+    if (type === 'removal' && filesWithData.has(file)) outcomes[position] = KEPT;
   }
 }
 
@@ -171,9 +177,10 @@ function drawOutcomes(writes: readonly PendingWrite[], conditions: DiskCondition
   return outcomes;
 }
 
-function toChange({ kind, file }: PendingWrite): Change {
+function toChange({ kind, file, index }: PendingWrite): Change {
   if (DATA_WRITES.has(kind)) return { type: 'data', file };
-  return { type: TRUNCATIONS.has(kind) ? 'truncation' : 'other', file };
+  const isRemoval = REMOVALS.has(kind) || (kind === FILE_TRUNCATE && index === 0);
+  return { type: isRemoval ? 'removal' : 'other', file };
 }
 
 /** Discards all writes after a barrier if a write before it does not survive. */

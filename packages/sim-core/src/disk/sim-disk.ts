@@ -183,7 +183,11 @@ export class SimDisk implements Disk {
    * puts a barrier behind it. Once the process is gone, nothing can wait for that sync any more.
    */
   finishBlockingSyncs(): void {
-    if (!this.isClean && this.#pending.hasBarrier) this.makeAllDurable();
+    if (this.isClean || !this.#pending.hasBarrier) return;
+    if (this.conditions === null || drawSyncOutcome(this.conditions, this.#owner, false) === DONE)
+      this.makeAllDurable();
+    this.durableCount = this.writtenCount;
+    this.#endedCount = this.writtenCount;
   }
 
   /** How long a program stays down after it exits or is stopped by a disk error. */
@@ -191,7 +195,7 @@ export class SimDisk implements Disk {
     return this.#options.restartMicros ?? SECOND;
   }
 
-  /** Makes all writes durable immediately, such as the scenario's initial data. Dirty writes stay in the page cache. */
+  /** Makes the writes that a sync would cover durable immediately, such as the scenario's initial data. */
   makeAllDurable(): void {
     writeBack(this.#pending, 0, this, this.#owner);
     this.#pending.tidy();
@@ -213,7 +217,7 @@ export class SimDisk implements Disk {
     return this.changeCount !== this.durableCount;
   }
 
-  /** Returns the writes that a power loss could undo. Those that the disk has come before the dirty ones. */
+  /** Returns the writes that a power loss could undo. Dirty writes come last. */
   listUnsynced(): PendingWrite[] {
     return [...this.#pending.all(), ...(this.#pageCache?.all() ?? [])];
   }
@@ -319,10 +323,17 @@ export class SimDisk implements Disk {
     this.writtenCount += writes.length;
   }
 
+  /** Rebuilds a file's cached bytes from the durable ones and its unsynced writes. */
+  reload(file: SimFile): void {
+    file.reload(this.listUnsynced().filter((write) => write.file === file));
+    this.#usedBytes = -1;
+  }
+
   /** Discards the cache. Unsynced writes are lost, except for those that active faults let survive. */
   losePower(): void {
     const { conditions } = this;
     this.#pageCache?.writeBackAll();
+    this.#pageCache?.clear();
     const mayKeepWrites =
       conditions !== null && (conditions.keepsPrefix || conditions.tears || conditions.scatterPpm > 0);
     if (mayKeepWrites && this.#pending.length > 0) {
@@ -342,10 +353,7 @@ export class SimDisk implements Disk {
 
   /** Handles a process kill. The cache and the current sync survive, but any queued sync is canceled. */
   killProcess(): void {
-    if (this.#pageCache !== null) {
-      this.finishBlockingSyncs();
-      this.#pageCache.onProgramEnd();
-    }
+    if (this.#pageCache !== null) this.finishBlockingSyncs();
     this.readTimer.clear();
     this.markFailureReported();
     this.#syncWanted = this.#syncCovers >= 0 ? this.#syncCovers : this.durableCount;

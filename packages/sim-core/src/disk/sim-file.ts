@@ -183,6 +183,11 @@ export class SimFile implements File {
     return { bytes: durable, durable, damage: null, durableDamage: null };
   }
 
+  /** Returns a range of cached bytes, ignoring damage and faults. */
+  pristine(offset: number, length: number): Uint8Array {
+    return this.#cached.read(offset, length);
+  }
+
   /** Returns a range of durable bytes, ignoring damage. Bytes past the end of the file are zero. */
   pristineDurable(offset: number, length: number): Uint8Array {
     const bytes = new Uint8Array(length);

@@ -157,7 +157,7 @@ describe('a power loss', () => {
     expect(outcomes({ scatterPpm: 500_000 }, write, readText)).toEqual(['', 'a', 'ab', 'abc']);
   });
 
-  it("never mixes a file's old data with data written after a truncation", () => {
+  it("never mixes a file's old data with data written after the file was emptied", () => {
     const write = (disk: SimDisk): void => {
       disk.file('data').write(0, Buffer.from('old data'));
       syncNow(disk);

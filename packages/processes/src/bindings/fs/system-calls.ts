@@ -5,11 +5,12 @@
 import { constants } from 'node:fs';
 import path from 'node:path/posix';
 import { DiskError } from '@barksim/sim-core';
+import { BLOCK_BYTES } from '@barksim/sim-core/internal';
 import { bytesOf, encodeName } from '../../bytes.ts';
 import { fileError } from '../../errors/system-error.ts';
 import type { ChangeType, FileChange } from '../../files/file-changes.ts';
 import type { Inode } from '../../files/volume-format.ts';
-import { BLOCK_BYTES, sharedFileStateOf, timesAt, Volume } from '../../files/volume.ts';
+import { sharedFileStateOf, timesAt, Volume } from '../../files/volume.ts';
 import { RESERVED_DESCRIPTORS } from '../../guest/descriptors.ts';
 import type { FileCall, FileCallFault, OpenFileListener } from '../../guest/guest-listener.ts';
 import type { Guest } from '../../guest/guest.ts';
@@ -71,7 +72,7 @@ export class SystemCalls {
   constructor(guest: Guest) {
     const ofMainThread = guest.mainThread === guest ? undefined : systemCallsOf(guest.mainThread);
     this.#guest = guest;
-    this.#volume = new Volume(guest, ofMainThread && ofMainThread.#volume);
+    this.#volume = new Volume(guest, (number) => this.#isOpenOnMachine(number), ofMainThread && ofMainThread.#volume);
     this.#files = ofMainThread === undefined ? new Map() : ofMainThread.#files;
     guest.descriptors.files = this.#files;
   }
@@ -342,7 +343,7 @@ export class SystemCalls {
       file.seenSyncFailures = failureCount;
       throw fileError('EIO', 'fsync', {}, new DiskError('EIO', 'sync', file.path));
     }
-    this.#volume.writeBack(file.number, file.inode.type, (number) => this.#isOpenOnMachine(number));
+    this.#volume.writeBack(file.number, file.inode.type);
   }
 
   #isOpenOnMachine(number: number): boolean {

@@ -1,6 +1,7 @@
 /** Reports file-modifying system calls to the engine, and applies any `call-fault` to them. */
-import { BLOCK_BYTES, type FileCall, type FileCallFault, type Guest } from '@barksim/processes';
+import type { FileCall, FileCallFault, Guest } from '@barksim/processes';
 import { stopsCaller, type Interference } from '@barksim/sim-core';
+import { BLOCK_BYTES } from '@barksim/sim-core/internal';
 import { fileKind } from '@barksim/wire';
 import type { FileTracer } from '../../watch/activity/file-tracer.ts';
 
