@@ -167,7 +167,7 @@ export class Volume {
     return { ...table, inodes };
   }
 
-  /** Returns a number for a new inode. A crash can lose a file's name but keep its data, so such numbers are skipped. */
+  /** Returns a number for a new inode. It skips files whose data survived a crash although their names didn't. */
   #findFreeInode(syscall: string, name: string, table: Table): number {
     const isTaken = (inode: number): boolean =>
       this.#use(syscall, name, (disk) => disk.file(fileOfInode(inode)).length > 0);

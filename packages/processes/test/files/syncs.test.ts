@@ -109,7 +109,8 @@ describe.each(Object.entries(SYNC_FUNCTIONS))('%s', (_name, syncFunction) => {
       await sleep(500);
       await attempt(() => sync('a'));
       await sleep(1_000);
-      for (const call of [() => sync('a'), () => syncOpen(other), () => syncOpen(other)]) console.log(await attempt(call));`;
+      for (const call of [() => sync('a'), () => syncOpen(other), () => syncOpen(other)])
+        console.log(await attempt(call));`;
     expect(await run(steps, [{ ...SYNCS_FAIL, at: SECOND / 2 }])).toEqual(['ok', 'EIO', 'ok', 'a=']);
   });
 });
