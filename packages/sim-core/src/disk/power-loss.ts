@@ -3,7 +3,7 @@
  *
  * - `partial-sync`: a random number of the oldest writes survive.
  * - `reordered-writes`: each write survives with some probability. With `survivors: 'metadata'`, file and log data is
- *   always lost. A lost append followed by a surviving one leaves an unreadable record in the log.
+ *   always lost. A log still keeps its records in order.
  * - `torn-write`: like `partial-sync`, but the next write is torn. A torn log record is unreadable. Each sector of a
  *   torn file write is written or missing. Rewriting a log record in place cannot tear it, because the bytes do not
  *   change.
@@ -27,6 +27,7 @@ import {
   TRUNCATE,
   type PendingWrite,
   type PendingWrites,
+  type Stored,
 } from './pending-writes.ts';
 import type { SimCell } from './sim-cell.ts';
 import { applyToImage, SimFile } from './sim-file.ts';
@@ -173,6 +174,7 @@ function keepEarlierRemovals(changes: readonly Change[], outcomes: Survival[]): 
 
 function drawOutcomes(writes: readonly PendingWrite[], conditions: DiskConditions, stream: RandomStream): Survival[] {
   const outcomes = drawSurvival(writes.map(toChange), conditions, stream);
+  loseAfterMissingRecords(writes, outcomes);
   loseAfterBarriers(writes, outcomes);
   return outcomes;
 }
@@ -181,6 +183,16 @@ function toChange({ kind, file, index }: PendingWrite): Change {
   if (DATA_WRITES.has(kind)) return { type: 'data', file };
   const isRemoval = REMOVALS.has(kind) || (kind === FILE_TRUNCATE && index === 0);
   return { type: isRemoval ? 'removal' : 'other', file };
+}
+
+/** Ends each log at its first unsynced record that is lost or torn, as the real host does when it recovers. */
+function loseAfterMissingRecords(writes: readonly PendingWrite[], outcomes: Survival[]): void {
+  const endedLogs = new Set<Stored>();
+  for (const [position, { kind, file }] of writes.entries()) {
+    if (kind !== APPEND && kind !== REWRITE) continue;
+    if (endedLogs.has(file)) outcomes[position] = LOST;
+    else if (outcomes[position] !== KEPT) endedLogs.add(file);
+  }
 }
 
 /** Discards all writes after a barrier if a write before it does not survive. */

@@ -76,12 +76,14 @@ describe('a power loss', () => {
     ]);
   });
 
-  it('with reordered-writes leaves gaps in a log, but never at its end', () => {
-    const all = outcomes({ scatterPpm: 500_000 }, abc, readLog) as string[][];
-    expect(all).toContainEqual(['ETORN', 'b']);
-    expect(all).toContainEqual(['a', 'ETORN', 'c']);
-    expect(all.every((records) => records.length === 0 || records.at(-1) !== 'ETORN')).toBe(true);
-    expect(all).toHaveLength(8);
+  it("with reordered-writes keeps each log's records in order, but not the order between logs", () => {
+    expect(outcomes({ scatterPpm: 500_000 }, abc, readLog)).toEqual([['a', 'b', 'c'], ['a', 'b'], ['a'], []]);
+    const write = (disk: SimDisk): void => {
+      disk.log('wal').append('a');
+      disk.log('index').append('b');
+    };
+    const read = (disk: SimDisk): string => [...readLog(disk), ...readLog(disk, 'index')].join('');
+    expect(outcomes({ scatterPpm: 500_000 }, write, read)).toEqual(['', 'a', 'ab', 'b']);
   });
 
   it("with reordered-writes can keep a new file name but lose the file's data", () => {

@@ -8,8 +8,8 @@
  *   checksum. The same goes for message corruption that evades the checksum.
  * - `reordered-writes` and `sync-fails` are only drawn if the membership is fixed and nodes wait for a snapshot to be
  *   durable before compacting the log. In other runs, Raft relies on writes becoming durable in order. These faults are
- *   limited to a minority, because they can leave a gap in a node's log, which keeps it out of elections until the log
- *   is repaired.
+ *   limited to a minority, because a failed sync can leave a gap in a node's log, which keeps it out of elections until
+ *   the log is repaired.
  */
 import { MILLISECOND, type Fault } from '@barksim/authoring';
 import {
