@@ -1,4 +1,4 @@
-/** What a sync covers in a Node.js process. `docs/reference/disk-contract.md` has the rules and their sources. */
+/** Syncs in a Node.js process. `docs/reference/disk-contract.md` has the rules and their sources. */
 import { describe, expect, it } from 'vitest';
 import { SECOND, type Fault } from '@barksim/sim-core';
 import { runPrograms } from '../support/run-programs.ts';
