@@ -130,7 +130,7 @@ export class CrashWatch {
       disk: this.#watch(disk, new Set(['sync']), 'sync'),
       send: (to, message) => this.around('send', () => host.send(to, message)),
       sendWhenDurable: (to, message) =>
-        this.around(disk.isClean ? 'send' : 'sync', () => host.sendWhenDurable(to, message)),
+        this.around(node.queuesDurableSends ? 'sync' : 'send', () => host.sendWhenDurable(to, message)),
       whenDurable: (timer) =>
         disk.isClean ? liveHost().whenDurable(timer) : this.around('sync', () => host.whenDurable(timer)),
       after: (delay, timer) => liveHost().after(delay, timer),

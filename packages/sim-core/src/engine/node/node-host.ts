@@ -65,12 +65,11 @@ export class NodeHost implements Host {
   }
 
   sendWhenDurable(to: NodeId, message: Typed): void {
-    const { disk, awaitingSync } = this.#node;
-    // The disk can be clean while earlier messages are still queued, for example if their sync ended during a pause.
-    if (disk.isClean && awaitingSync.length === 0) {
+    if (!this.#node.queuesDurableSends) {
       this.send(to, message);
       return;
     }
+    const { disk, awaitingSync } = this.#node;
     const world = this.#world;
     const sealed = world.sealing === null ? message : world.sealing(message);
     awaitingSync.add(disk.writtenCount, world.checkReceiver(to), world.codes.message(sealed), sealed);

@@ -129,6 +129,14 @@ export class SimNode {
     return this.downCount === 0 && !this.awaitsBoot;
   }
 
+  /**
+   * Whether `sendWhenDurable` has to queue a message. The disk can be clean while earlier messages are still queued,
+   * for example if their sync ended during a pause.
+   */
+  get queuesDurableSends(): boolean {
+    return !this.disk.isClean || this.awaitingSync.length > 0;
+  }
+
   /** The current boot count and `NodeSpec.epoch` value, such as a Raft term. Only valid while the node is up. */
   get incarnation(): Incarnation {
     return { bootCount: this.bootCount, epoch: this.#spec.epoch?.(this.state) };

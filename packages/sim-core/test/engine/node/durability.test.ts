@@ -77,6 +77,24 @@ describe('sendWhenDurable', () => {
     expect(notes(world, 1)).toEqual(['first', 'second']);
   });
 
+  it('reaches a send crash point when a queued message leaves, and not when it joins the queue', () => {
+    const sender = inbox({ onTimer: (_state, _timer, host: Host) => host.sendWhenDurable(1, note('second')) });
+    const world = worldOf({
+      link,
+      programs: [sender, inbox()],
+      faults: [
+        { kind: 'pause', at: 100, until: 3_000, nodes: [0] },
+        { kind: 'crash-at', at: 100, until: 9_000, nodes: [0], point: 'after-send' },
+      ],
+    });
+    const host = hostOf(world, 0);
+    host.disk.log('wal').append('a');
+    host.sendWhenDurable(1, note('first'));
+    host.after(500, { type: 'Tick' });
+    world.runUntil(8_000);
+    expect(notes(world, 1)).toEqual(['first']);
+  });
+
   it('rejects an unknown receiver immediately', () => {
     const host = hostOf(worldOf(), 0);
     host.disk.log('wal').append('a');
