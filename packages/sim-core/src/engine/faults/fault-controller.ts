@@ -117,12 +117,14 @@ export class FaultController {
     return position;
   }
 
-  /** Ends an active fault earlier, as if the plan had specified `until`. */
+  /** Ends a fault earlier, as if the plan had specified `until`. The fault may still be about to start. */
   endEarly(position: number, until: Micros): void {
     const fault = this.faults[position]!;
-    if (!this.active.includes(position) || until >= (fault.until ?? Infinity)) return;
-    this.faults[position] = { ...fault, until };
-    this.#schedule(until, HEAL, position, fault, this.#endTies[position]);
+    if (this.#effectOf(fault).isMomentary === true || until >= (fault.until ?? Infinity)) return;
+    const isActive = this.active.includes(position);
+    const isAboutToStart = fault.at >= this.#world.nowMicros && !this.fired.includes(position);
+    if (isActive || isAboutToStart) this.faults[position] = { ...fault, until };
+    if (isActive) this.#schedule(until, HEAL, position, fault, this.#endTies[position]);
   }
 
   /** Whether a queued fault event should still run. None do after `healPermanently`. */

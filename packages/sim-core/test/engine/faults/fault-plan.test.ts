@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { sized } from '../../../../../testing/test-kit.ts';
 import { ContractError, runSeed, type Fault, type TraceLine, type WorldView } from '../../../src/index.ts';
+import { worldOf } from '../../support/inbox-worlds.ts';
 import { ringScenario, withoutFoundRoles } from '../../support/ring.ts';
 
 /** The role `busiest` is the node that has forwarded the most tokens. */
@@ -142,5 +143,21 @@ describe('removing one fault', () => {
     const without = traceOf(others, 'clock-step');
     expect(without.length).toBeGreaterThan(1_000);
     expect(traceOf([harmless, ...others], 'clock-step')).toEqual(without);
+  });
+});
+
+describe('ending a fault early', () => {
+  it.each([
+    ['after it started', 1_050],
+    ['just before it starts', 999],
+  ])('works %s', (_when, nowMicros) => {
+    const world = worldOf();
+    const position = world.faults.add({ kind: 'crash', nodes: [0], at: 1_000, until: 9_000 } as Fault);
+    world.runUntil(nowMicros);
+    world.faults.endEarly(position, 2_000);
+    world.runUntil(1_500);
+    expect(world.view.isUp(0)).toBe(false);
+    world.runUntil(2_500);
+    expect(world.view.isUp(0)).toBe(true);
   });
 });
