@@ -2,10 +2,10 @@
 import { isCorrupt, type BarkfsOptions, type ChunkMetadata, type ChunkServerState } from '@barksim/barkfs-nodes/barkfs';
 import { at, formatMicros, type Check, type Micros, type NodeId } from '@barksim/authoring';
 import type { WorldView } from '@barksim/authoring/protocols';
-import { mayBeUnavailable } from './properties/models/excuses.ts';
 import { hasAllBlocks } from './properties/models/lost-blocks.ts';
 import { activeServers, countRacks } from './properties/placement-checks.ts';
 import { findReplica } from './properties/models/replica-view.ts';
+import { faultsExplainDataLoss, findUnavailableChunk } from './properties/models/unavailable-chunks.ts';
 import { findFailedOperation } from './last-operations.ts';
 import { findLeadingMaster, newestMetadata, type LeadingMaster } from './masters.ts';
 import {
@@ -14,10 +14,9 @@ import {
   PROMPT,
   REPLICATION_RESTORED,
   SERVERS_REGISTERED,
-  SUCCESS_AFTER_FAULTS,
   USABLE_AGAIN,
 } from './properties/property-names.ts';
-import { findSlowOperation, findUnsuccessfulOperation } from './quiet-operations.ts';
+import { findSlowOperation, successAfterFaults } from './quiet-operations.ts';
 import { clusterOptions, type BarkfsSettings } from './settings.ts';
 
 type FindProblem = (view: WorldView) => string | undefined;
@@ -69,12 +68,7 @@ export function barkfsDeadlines(settings: BarkfsSettings): Check[] {
         return findFailedOperation(view, settings.workloads, options) ?? findUnavailableChunk(view, options);
       },
     );
-    add(
-      lastOperationsBoundMicros,
-      SUCCESS_AFTER_FAULTS,
-      'every operation started after the last fault either succeeds or fails with a path error such as ENOENT',
-      (view) => findUnsuccessfulOperation(view, quietFromMicros, faultsExplainDataLoss(view, options), options),
-    );
+    deadlines.push(successAfterFaults(quietFromMicros, options));
   }
   const { operationBoundMicros } = settings;
   if (operationBoundMicros !== undefined) {
@@ -152,27 +146,6 @@ function findMisplaced(view: WorldView, options: BarkfsOptions, isMisplaced: IsM
     return `chunk ${chunk.handle} is on ${holders.map((server) => view.nameOf(server)).join(', ')}`;
   }
   return undefined;
-}
-
-/** Describes the first chunk with a block that isn't intact on any running server, if there is one. */
-export function findUnavailableChunk(view: WorldView, options: BarkfsOptions): string | undefined {
-  const [lost] = unavailableChunks(view, options);
-  return lost && `chunk ${lost.handle} has no usable replica`;
-}
-
-/**
- * Whether some chunks are unavailable, and the injected faults explain every such chunk. This is the only case in which
- * reads and writes may keep failing after the last fault.
- */
-export function faultsExplainDataLoss(view: WorldView, options: BarkfsOptions): boolean {
-  const lost = unavailableChunks(view, options);
-  return lost.length > 0 && lost.every((chunk) => mayBeUnavailable(view, options, chunk));
-}
-
-function unavailableChunks(view: WorldView, options: BarkfsOptions): ChunkMetadata[] {
-  return Array.from(newestMetadata(view, options).chunks.values()).filter(
-    (chunk) => chunk.version > 0 && !hasAllBlocks(view, options, chunk),
-  );
 }
 
 /**

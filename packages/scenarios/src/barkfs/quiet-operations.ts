@@ -1,35 +1,59 @@
 /** Checks operations that start after the last fault. They may only fail because of their path, as with `ENOENT`. */
 import type { BarkfsOptions, FileOperation } from '@barksim/barkfs-nodes/barkfs';
-import { formatMicros, SECOND, type Micros } from '@barksim/authoring';
+import { formatMicros, observer, SECOND, type Check, type Micros } from '@barksim/authoring';
 import type { OperationRecord, WorldView } from '@barksim/authoring/protocols';
 import { isNamespaceError } from './properties/models/namespace-model.ts';
+import { faultsExplainDataLoss } from './properties/models/unavailable-chunks.ts';
+import { SUCCESS_AFTER_FAULTS } from './properties/property-names.ts';
 
 const DATA_OPERATIONS: readonly FileOperation['f'][] = ['read', 'write', 'append', 'stat', 'snapshot', 'truncate'];
 
 /**
- * Describes the first operation since `sinceMicros` that should have succeeded but didn't, if there is one. If
- * `lacksChunk` is true, faults made some data unavailable, so data operations are allowed to fail.
+ * Checks each operation that started at or after `sinceMicros`. It does so when the operation ends, because a lost
+ * chunk that explains a failure may be deleted later.
  */
-export function findUnsuccessfulOperation(
+export function successAfterFaults(sinceMicros: Micros, options: BarkfsOptions): Check {
+  return observer((view, report, { liveness }) => {
+    let endedSeen = 0;
+    const check = (record: OperationRecord): void => {
+      if (!isUnexplainedFailure(view, record, sinceMicros, options)) return;
+      const { operation, client, outcome, result } = record;
+      const request = `${operation.f} ${operation.path ?? 'request'}`;
+      report.violation(
+        SUCCESS_AFTER_FAULTS,
+        'every operation started after the last fault either succeeds or fails with a path error such as ENOENT',
+        `${request} by ${view.nameOf(client)} ended with ${result} (outcome: ${outcome})`,
+        [client],
+      );
+    };
+    return {
+      afterEvent() {
+        // In a liveness phase, some nodes stay faulty.
+        if (liveness !== undefined) return;
+        const { ended } = view.history;
+        for (; endedSeen < ended.length; endedSeen += 1) check(ended[endedSeen]!);
+      },
+      save: () => endedSeen,
+      load(saved: number) {
+        endedSeen = saved;
+      },
+    };
+  });
+}
+
+function isUnexplainedFailure(
   view: WorldView,
+  { invokedAtMicros, outcome, operation, result }: OperationRecord,
   sinceMicros: Micros,
-  lacksChunk: boolean,
-  { serverTimeoutMicros, heartbeatMicros }: BarkfsOptions,
-): string | undefined {
+  options: BarkfsOptions,
+): boolean {
+  if (outcome === 'ok' || isNamespaceError(result)) return false;
   // A server keeps reporting a full disk for a while, and the master only learns otherwise from a heartbeat.
-  const fullDiskMicros = serverTimeoutMicros + 3 * heartbeatMicros;
-  const isUnsuccessful = ({ invokedAtMicros, outcome, operation, result }: OperationRecord): boolean =>
-    invokedAtMicros >= sinceMicros + (result === 'ENOSPC' ? fullDiskMicros : 0) &&
-    (outcome === 'failed' || outcome === 'unknown') &&
-    !isNamespaceError(result) &&
-    // The server may be lost permanently.
-    !(operation.f === 'verify' && !view.isUp(operation.server)) &&
-    !(lacksChunk && DATA_OPERATIONS.includes((operation as FileOperation).f));
-  const record = view.history.operations.find(isUnsuccessful);
-  if (record === undefined) return undefined;
-  const { operation, client, outcome, result } = record;
-  const request = `${operation.f} ${operation.path ?? 'request'}`;
-  return `${request} by ${view.nameOf(client)} ended with ${result} (outcome: ${outcome})`;
+  const fullDiskMicros = options.serverTimeoutMicros + 3 * options.heartbeatMicros;
+  if (invokedAtMicros < sinceMicros + (result === 'ENOSPC' ? fullDiskMicros : 0)) return false;
+  // The server may be lost permanently.
+  if (operation.f === 'verify') return view.isUp(operation.server);
+  return !DATA_OPERATIONS.includes((operation as FileOperation).f) || !faultsExplainDataLoss(view, options);
 }
 
 /** The time a new cluster needs to elect a leader and register its chunk servers. */

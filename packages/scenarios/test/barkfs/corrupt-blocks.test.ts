@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { makeBarkfsPrograms } from '../../src/barkfs/programs.ts';
 import type { ScriptStep } from '../../src/barkfs/workload/workload.ts';
 import { barkfsZoo } from '../../src/barkfs/zoo/index.ts';
-import { perform, results, runScripts, wait } from './script-runs.ts';
+import { perform, results, runScripts, wait, waitUntil } from './script-runs.ts';
 
 const BLOCK_BYTES = 64;
 const DATA = ['a', 'b', 'c', 'd'].map((letter) => letter.repeat(BLOCK_BYTES)).join('');
@@ -42,7 +42,7 @@ describe.each<BarkfsOptions['consistency']>(['paper', 'strict'])('with %s reads'
       { f: 'write', path: '/a', offset: 0, data: DATA },
     ];
     const outcome = runScripts({
-      scripts: [[...store.map(perform), { do: 'wait-until', micros: 2 * SECOND }, ...steps]],
+      scripts: [[...store.map(perform), waitUntil(2 * SECOND), ...steps]],
       programs,
       faults: [...rot, ...faults],
       settings: { chunkServerCount: SERVERS.length, options: { consistency, scrubMicros: 60 * SECOND } },
@@ -76,7 +76,7 @@ describe.each<BarkfsOptions['consistency']>(['paper', 'strict'])('with %s reads'
 
   it('a read of an intact block waits for crashed servers even if another block is lost', () => {
     const outage: Fault = { kind: 'crash', nodes: SERVERS, at: 2_600 * MILLISECOND, until: 4_600 * MILLISECOND };
-    const steps: ScriptStep[] = [...SERVERS.map(verify), { do: 'wait-until', micros: 4_500 * MILLISECOND }];
+    const steps = [...SERVERS.map(verify), waitUntil(4_500 * MILLISECOND)];
     const operations = run([[0], [0], [0]], [...steps, read(BLOCK_BYTES, 4)], [outage]);
     expect(operations.at(-1)!.result).toMatchObject({ data: 'bbbb' });
   });
@@ -110,6 +110,16 @@ describe.each<BarkfsOptions['consistency']>(['paper', 'strict'])('with %s reads'
     const snapshot = perform({ f: 'snapshot', path: '/a', to: '/b' });
     const operations = run([[1], [1], []], [snapshot, read()], [crash]);
     expect(operations[1]!.result).toMatchObject({ data: DATA });
+  });
+
+  it('a replica that heals while it is cut off supplies the block that the master gave up on', () => {
+    // Replaying its log at boot overwrites the corrupt block.
+    const restart: Fault = { kind: 'restart', nodes: [3], at: 2_400 * MILLISECOND };
+    const window = { at: 2_200 * MILLISECOND, until: 5 * SECOND };
+    const partition: Fault = { kind: 'partition', groups: [[0], [2, 3]], ...window };
+    const steps = [...SERVERS.map(verify), waitUntil(4 * SECOND), read(BLOCK_BYTES, 4), waitUntil(6 * SECOND), read()];
+    const operations = run([[0], [0], [0]], steps, [partition, restart]);
+    expect(results(operations).slice(-2)).toMatchObject([{ data: 'bbbb' }, { data: DATA }]);
   });
 
   it('a read fails immediately if every disk holding the chunk was replaced', () => {

@@ -37,6 +37,10 @@ export function wait(micros: Micros): ScriptStep {
   return { do: 'wait', micros };
 }
 
+export function waitUntil(micros: Micros): ScriptStep {
+  return { do: 'wait-until', micros };
+}
+
 export function runScripts(run: ScriptRun, seed = '1'): ScriptOutcome {
   const durationMicros = run.durationMicros ?? 10 * SECOND;
   const settings: BarkfsSettings = {

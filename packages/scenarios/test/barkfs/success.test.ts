@@ -1,11 +1,11 @@
 /** Checks that the swarm requires progress, since a system that never replies would pass every safety check. */
 import type { BarkfsMessage } from '@barksim/barkfs-nodes/barkfs';
-import { runSeed, SeededStreams } from '@barksim/sim-core';
+import { runSeed, SECOND, SeededStreams } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { sized } from '../../../../testing/test-kit.ts';
 import { makeBarkfsPrograms } from '../../src/barkfs/programs.ts';
 import { SUCCESS_AFTER_FAULTS, USABLE_AGAIN } from '../../src/barkfs/properties/property-names.ts';
-import { swarmWith } from './script-runs.ts';
+import { perform, results, runScripts, swarmWith, waitUntil } from './script-runs.ts';
 
 const REPLIES: readonly (readonly [string, BarkfsMessage['type']])[] = [
   ['write', 'mutation-reply'],
@@ -31,5 +31,25 @@ describe('barkfs/swarm', () => {
       const { violations } = runSeed(scenario, String(seed), { plan: { settings, faults: [] } });
       expect([SUCCESS_AFTER_FAULTS, USABLE_AGAIN]).toContain(violations[0]?.property);
     }
+  });
+});
+
+describe(SUCCESS_AFTER_FAULTS, () => {
+  it('allows a read of a lost chunk to fail, even if the chunk is removed afterward', () => {
+    const steps = [
+      perform({ f: 'create', path: '/a' }),
+      perform({ f: 'write', path: '/a', offset: 0, data: 'woof' }),
+      waitUntil(4 * SECOND),
+      perform({ f: 'read', path: '/a', offset: 0, length: 4 }),
+      perform({ f: 'truncate', path: '/a', length: 0 }),
+    ];
+    const bounds = { registrationBoundMicros: 5 * SECOND, replicationBoundMicros: 5 * SECOND };
+    const { report, operations } = runScripts({
+      scripts: [steps],
+      faults: [{ kind: 'crash-and-wipe', nodes: [1, 2, 3], at: 2 * SECOND, until: 3 * SECOND }],
+      settings: { chunkServerCount: 3, quietFromMicros: 3 * SECOND, ...bounds, lastOperationsBoundMicros: 5 * SECOND },
+    });
+    expect(report.violations).toEqual([]);
+    expect(results(operations[0])[2]).toBe('EIO');
   });
 });

@@ -1,7 +1,7 @@
 /** Scenarios in which chunk servers leave or join (docs/internals/barkfs.md, Placement, Moves). */
 import { rackOf, type ChunkServerState } from '@barksim/barkfs-nodes/barkfs';
 import { at, MILLISECOND, SECOND } from '@barksim/authoring';
-import { findUnavailableChunk } from '../deadlines.ts';
+import { findUnavailableChunk } from '../properties/models/unavailable-chunks.ts';
 import { BALANCED, DRAINED, PLACEMENT } from '../properties/property-names.ts';
 import { perform } from '../workload/workload.ts';
 import { between, RUN_MICROS, underLoad } from './under-load.ts';

@@ -63,17 +63,16 @@ export function checkAcknowledgedMutation(
  * replicas as a write requires.
  */
 export function checkFenceKeepsReplicas(
-  context: ObserverContext,
+  { view, options, report }: ObserverContext,
   chunk: ChunkMetadata,
   servers: readonly NodeId[],
 ): void {
-  const least = promisedCopies(context.options, chunk);
+  const least = promisedCopies(options, chunk);
   if (chunk.isLeased || chunk.settledVersion < chunk.version || servers.length >= least) return;
-  // If faults hit every guaranteed replica and destroyed a block, the chunk can never have a good replica again.
-  if (requiredCopies(context.view, context.options, chunk) <= 0 && !hasAllBlocks(context.view, context.options, chunk))
-    return;
-  const names = servers.map((server) => context.view.nameOf(server)).join(', ');
-  context.report.violation(
+  // While the current replicas lack a block, older ones with the same contents stay usable (see `usableReplicas`).
+  if (requiredCopies(view, options, chunk) <= 0 && !hasAllBlocks(view, options, chunk, servers)) return;
+  const names = servers.map((server) => view.nameOf(server)).join(', ');
+  report.violation(
     REDUNDANCY,
     `a version change leaves chunk ${chunk.handle} on at least ${least} disks`,
     `version ${chunk.version} invalidates every replica except those on ${names}`,

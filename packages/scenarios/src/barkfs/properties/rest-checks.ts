@@ -1,12 +1,12 @@
 /** Checks that an idle cluster has finished its work, balanced and scrubbed its replicas, and cleaned up. */
 import { isCorrupt, isReplicaCell, rackOf, REPLICA_LOG, type ChunkHandle } from '@barksim/barkfs-nodes/barkfs';
 import { formatMicros, SECOND, type Micros, type NodeId } from '@barksim/authoring';
-import { faultsExplainDataLoss } from '../deadlines.ts';
 import { findLeadingMaster } from '../masters.ts';
 import { serverStateOf, watchedServer, type ObserverContext } from './observer-context.ts';
 import { activeServers } from './placement-checks.ts';
 import { BALANCED, COMES_TO_REST, CORRUPTION_FOUND } from './property-names.ts';
 import { readIntactReplica } from './models/replica-view.ts';
+import { faultsExplainDataLoss } from './models/unavailable-chunks.ts';
 
 /** How long a cluster must be quiet to count as idle. This leaves time to retry a failed clone. */
 const REST_MICROS = 2 * SECOND;
