@@ -188,15 +188,14 @@ function findUnusableByte(ledger: ChunkLedger, current: readonly ReplicaWithData
 /**
  * Whether disk faults destroyed every replica, which replication can't protect against.
  *
- * If fewer than `minReplicas` servers have adopted the current version, it's enough that `minReplicas` replicas were
- * damaged. The other, older replicas may have been legitimately deleted after they were cloned.
+ * If fewer than `minReplicas` servers have adopted the current version, it's also enough that `minReplicas` replicas
+ * were damaged. The other, older replicas may have been legitimately deleted after they were cloned.
  */
 function isLostToFaults(context: ObserverContext, { members, damaged }: ChunkLedger, chunk: ChunkMetadata): boolean {
   if (requiredCopies(context.view, context.options, chunk) > 0) return false;
   const lost = members.filter((server) => damaged.includes(server) || isDamagedNow(context, server, chunk.handle));
-  return (
-    lost.length >= (chunk.settledVersion === chunk.version ? members.length : promisedCopies(context.options, chunk))
-  );
+  if (lost.length === members.length) return true;
+  return chunk.settledVersion < chunk.version && lost.length >= promisedCopies(context.options, chunk);
 }
 
 function isDamagedNow(context: ObserverContext, server: NodeId, handle: ChunkHandle): boolean {
