@@ -48,9 +48,9 @@ function isUnexplainedFailure(
   options: BarkfsOptions,
 ): boolean {
   if (outcome === 'ok' || isNamespaceError(result)) return false;
-  // A server keeps reporting a full disk for a while, and the master only learns otherwise from a heartbeat.
-  const fullDiskMicros = options.serverTimeoutMicros + 3 * options.heartbeatMicros;
-  if (invokedAtMicros < sinceMicros + (result === 'ENOSPC' ? fullDiskMicros : 0)) return false;
+  // The master needs a while to learn that a full disk has space again, or that a restart has repaired a lost block.
+  const reportMicros = options.serverTimeoutMicros + 3 * options.heartbeatMicros;
+  if (invokedAtMicros < sinceMicros + (result === 'ENOSPC' || result === 'EIO' ? reportMicros : 0)) return false;
   // The server may be lost permanently.
   if (operation.f === 'verify') return view.isUp(operation.server);
   return !DATA_OPERATIONS.includes((operation as FileOperation).f) || !faultsExplainDataLoss(view, options);

@@ -122,6 +122,19 @@ describe.each<BarkfsOptions['consistency']>(['paper', 'strict'])('with %s reads'
     expect(results(operations).slice(-2)).toMatchObject([{ data: 'bbbb' }, { data: DATA }]);
   });
 
+  it('a client reads a repaired block, even if its cached location says that the block is lost', () => {
+    const restart: Fault = { kind: 'restart', nodes: [3], at: 3_050 * MILLISECOND };
+    const steps = [
+      ...SERVERS.map(verify),
+      waitUntil(3 * SECOND),
+      read(BLOCK_BYTES, 4),
+      wait(300 * MILLISECOND),
+      read(),
+    ];
+    const operations = run([[0], [0], [0]], steps, [restart]);
+    expect(results(operations).slice(-2)).toMatchObject([{ data: 'bbbb' }, { data: DATA }]);
+  });
+
   it('a read fails immediately if every disk holding the chunk was replaced', () => {
     const wipe: Fault = { kind: 'crash-and-wipe', nodes: SERVERS, at: 1_700 * MILLISECOND, until: 1_800 * MILLISECOND };
     const [operation] = run([], [read()], [wipe]);

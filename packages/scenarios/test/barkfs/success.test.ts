@@ -39,7 +39,7 @@ describe(SUCCESS_AFTER_FAULTS, () => {
     const steps = [
       perform({ f: 'create', path: '/a' }),
       perform({ f: 'write', path: '/a', offset: 0, data: 'woof' }),
-      waitUntil(4 * SECOND),
+      waitUntil(6 * SECOND),
       perform({ f: 'read', path: '/a', offset: 0, length: 4 }),
       perform({ f: 'truncate', path: '/a', length: 0 }),
     ];
