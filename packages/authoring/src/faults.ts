@@ -7,6 +7,7 @@ import type {
   Plan,
   RandomStreams,
   Simplification,
+  Survivors,
 } from '@barksim/sim-core';
 import type { Duration } from './duration.ts';
 import type { Role } from './node-view.ts';
@@ -69,6 +70,11 @@ export interface FaultLimits {
    * second after its fault ends, which gives it time to recover. Default: no limit.
    */
   readonly impaired?: number;
+  /**
+   * The harshest thing that a random power loss may do to unsynced writes, in the order `nothing`, `everything`,
+   * `prefix`, `metadata` and `subset`. Use `prefix` if your file system keeps writes in order. Default: `subset`.
+   */
+  readonly survives?: Survivors;
 }
 
 /** Normalizes the `faults` option to its object form. */

@@ -7,7 +7,7 @@ export { defineScenario } from './define-scenario.ts';
 export type { ScenarioOptions } from './scenario-options.ts';
 export { group } from './groups.ts';
 export type { NodeView } from './node-view.ts';
-export type { Fault, FaultKind, Scenario } from '@barksim/sim-core';
+export type { Fault, FaultKind, Scenario, Survivors } from '@barksim/sim-core';
 
 // Programs
 export { program, type Node, type Program } from './program.ts';

@@ -1,5 +1,5 @@
 /** Tests the `defineScenario` options that the Raft and BarkFS swarms rely on. */
-import { learnAndDraw, NO_FAULTS, runSeed } from '@barksim/sim-core';
+import { learnAndDraw, NO_FAULTS, runSeed, SURVIVORS } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import {
   endCall,
@@ -358,4 +358,32 @@ it("`kinds: 'common'` adds the default faults to those from `draw`", () => {
   expect(usual.flat()).not.toEqual([]);
   expect(faultsOf({ kinds: 'common', draw: () => [crash] })).toEqual(usual.map((faults) => [crash, ...faults]));
   expect(faultsOf({ draw: () => [crash] })).toEqual(usual.map(() => [crash]));
+});
+
+describe('a random power loss', () => {
+  const writer = program({
+    start(node) {
+      node.disk.cell('boots').write(1);
+      return {};
+    },
+  });
+
+  function survivorsOf(node: typeof idle, atMost = {}): Set<unknown> {
+    const faults = { kinds: ['crash'], atMost } as const;
+    const scenario = defineScenario({ name: 'survivors', nodes: { node }, duration: '1s', faults });
+    const crashes = seeds(40).flatMap((seed) => runSeed(scenario, seed).faultsFired);
+    return new Set(crashes.map((fault) => ('survives' in fault ? fault.survives : 'nothing')));
+  }
+
+  it('can leave any survivors', () => {
+    expect(survivorsOf(writer)).toEqual(new Set(SURVIVORS));
+  });
+
+  it('keeps writes in order if the scenario says that its file system does', () => {
+    expect(survivorsOf(writer, { survives: 'prefix' })).toEqual(new Set(['nothing', 'everything', 'prefix']));
+  });
+
+  it("doesn't name survivors for a node that never uses its disk", () => {
+    expect(survivorsOf(idle)).toEqual(new Set(['nothing']));
+  });
 });

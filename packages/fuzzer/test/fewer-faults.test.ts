@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Fault } from '@barksim/sim-core';
 import type { FailingRun, Stage } from '../src/shrink/failing-run.ts';
-import { keepOneFault, removeKinds } from '../src/shrink/fewer-faults.ts';
+import { keepOneFault, removeKinds, simplifyFaults } from '../src/shrink/fewer-faults.ts';
 
 const fault = (kind: 'crash' | 'pause' | 'kill', at: number, nodes = [0]): Fault => ({
   kind,
@@ -40,4 +40,14 @@ it('a fault on one node replaces several faults on all nodes', () => {
   const onAll = [1, 2].map((at) => fault('kill', at, [0, 1, 2]));
   const hitsOnlyMiddle = ([first]: readonly Fault[]): boolean => 'nodes' in first! && String(first.nodes) === '1';
   expect(shrink(keepOneFault, onAll, hitsOnlyMiddle).faults).toEqual([fault('kill', 2, [1])]);
+});
+
+it.each([
+  [['metadata', 'subset'], { survives: 'metadata' }],
+  [[undefined, 'prefix', 'subset'], {}],
+])('a power loss that fails with %j gets the simplest of those survivors', (failing, expected) => {
+  const crash = { ...fault('crash', 1), survives: 'subset' } as Fault;
+  const fails = ([first]: readonly Fault[]): boolean =>
+    (failing as unknown[]).includes((first as { survives?: string }).survives);
+  expect(shrink(simplifyFaults, [crash], fails).faults).toEqual([{ ...fault('crash', 1), ...expected }]);
 });

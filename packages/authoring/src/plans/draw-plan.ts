@@ -1,11 +1,20 @@
 /** Assembles a seed's plan from its settings, its workload, and the faults that `random-faults` picks. */
-import { ContractError, SECOND, type DrawPurpose, type Micros, type Plan, type RandomStreams } from '@barksim/sim-core';
+import {
+  ContractError,
+  SECOND,
+  type DrawPurpose,
+  type Micros,
+  type NodeId,
+  type Plan,
+  type RandomStreams,
+} from '@barksim/sim-core';
 import { checkSupport } from '../check-options.ts';
 import { areProcesses, serversOf } from '../checks/kit.ts';
 import { drawsPhase, withPhase } from '../checks/liveness.ts';
 import { drawClientMix } from '../clients/client-mix.ts';
 import type { Definition } from '../definition.ts';
 import { drawRunFaults } from '../random-faults/draw-run-faults.ts';
+import { withSurvivors, type SurvivorOptions } from '../random-faults/draw-survivors.ts';
 import type { KnownProtocol } from '../random-faults/steering.ts';
 import { isAllowedInKit, roundScopeOf } from './round-scope.ts';
 import { moveFaults } from '../simplifications.ts';
@@ -100,10 +109,24 @@ function drawKinds(
   const findRoundScope = () => (allowsRounds ? roundScopeOf(definition, plan) : undefined);
   const run = { allowed: faults, targets, profile, protocol, findRoundScope };
   const { timed, triggers, rounds } = drawRunFaults(streams, run, purpose);
-  return {
+  const drawn = {
     faults: moveFaults(timed, startMicros),
     ...(rounds && { rounds }),
     triggers: startMicros === 0 ? triggers : triggers.map((trigger) => ({ ...trigger, fromMicros: startMicros })),
+  };
+  return withSurvivors(streams.stream('faults/survivors'), drawn, survivorOptionsOf(definition, plan, targets));
+}
+
+function survivorOptionsOf(definition: Definition, plan: Plan, { groups, servers }: FaultTargets): SurvivorOptions {
+  const { readyMadeGroups, nodeKinds } = definition.clusterFor(plan);
+  const nodesOf = (names: readonly string[]): NodeId[] => names.flatMap((name) => groups[name] ?? []);
+  return {
+    harshest: definition.faultOptions.atMost?.survives ?? 'subset',
+    writers: nodesOf(definition.profile.diskUsers),
+    // The user's own Linux programs count as ready-made too.
+    spared: nodesOf(readyMadeGroups).filter((node) => nodeKinds[node]!.isBlackBox !== true),
+    servers,
+    fixed: plan.faults,
   };
 }
 

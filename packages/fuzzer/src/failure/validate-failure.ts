@@ -4,6 +4,7 @@ import {
   findFaultDefinition,
   HARMS,
   ROUND_KINDS,
+  SURVIVORS,
   ScenarioError,
   type Failure,
   type Scenario,
@@ -67,7 +68,7 @@ const rounds = fields(
     untilMicros: count,
     style: count,
   },
-  { count, variant: count, firstNode: count, repeats: objects },
+  { count, variant: count, firstNode: count, survives: oneOf(SURVIVORS), repeats: objects },
 );
 
 const planFields = {

@@ -1,5 +1,5 @@
 /** Removes the faults that a failure does not need, and makes the others shorter and smaller. */
-import { fieldsOf, nodeKindOf, type Fault, type Micros } from '@barksim/sim-core';
+import { fieldsOf, nodeKindOf, SURVIVORS, type Fault, type Micros } from '@barksim/sim-core';
 import { timesOf } from '../fault-times.ts';
 import {
   changePlan,
@@ -90,7 +90,8 @@ export function* replacePowerLosses(start: FailingRun, { scenario }: StageContex
     if (fault.kind !== 'crash') continue;
     const kinds = scenario.build(start.plan).nodes.map(({ program }) => nodeKindOf(program));
     if (!fault.nodes.every((node) => typeof node === 'number' && kinds[node]!.isUnconfined === true)) continue;
-    const faults = smallest.plan.faults.with(position, { ...fault, kind: 'kill' });
+    const { survives: _survives, ...outage } = fault;
+    const faults = smallest.plan.faults.with(position, { ...outage, kind: 'kill' });
     // Allow more events, because clients notice a kill immediately and start retrying.
     smallest = (yield changePlan(smallest, { faults }, 2 * smallest.events)) ?? smallest;
   }
@@ -116,10 +117,10 @@ export function* simplifyFaults(
   return smallest;
 }
 
-/** Returns variants of a fault with half the duration, fewer calls or one fewer node. */
+/** Returns variants of a fault with simpler survivors, half the duration, fewer calls or one fewer node. */
 function simplerFaults(fault: Fault, mayHalve: MayHalve): Fault[] {
   const fields = fault as unknown as Readonly<Record<string, unknown>>;
-  const simpler: object[] = [];
+  const simpler: object[] = withSimplerSurvivors(fault);
   const { at, until } = fields as { at: number; until?: number };
   if (until !== undefined && mayHalve(fault, until - at))
     simpler.push({ ...fault, until: at + Math.floor((until - at) / 2) });
@@ -135,6 +136,13 @@ function simplerFaults(fault: Fault, mayHalve: MayHalve): Fault[] {
       for (const fewer of withoutOne(nodes)) simpler.push({ ...fault, [name]: value.with(group, fewer) });
   }
   return simpler as Fault[];
+}
+
+function withSimplerSurvivors(fault: Fault): object[] {
+  if (!('survives' in fault)) return [];
+  const { survives = 'nothing', ...rest } = fault;
+  const simpler = SURVIVORS.slice(0, SURVIVORS.indexOf(survives));
+  return simpler.map((choice) => (choice === 'nothing' ? rest : { ...rest, survives: choice }));
 }
 
 /** Returns every way to remove one element. Never empties the list, because an empty list can mean all nodes. */

@@ -52,11 +52,16 @@ enum operation {
   REQUEST_DATAGRAM,
 };
 
-/* Only writes can be torn. A directory entry change can only be kept if all earlier ones are kept too. */
+/* Only writes can survive in part. A directory entry change can only be kept if all earlier ones are kept too. */
 enum survival {
   SURVIVAL_LOST,
   SURVIVAL_KEPT,
+  /* Each sector is kept or lost. */
   SURVIVAL_TORN,
+  /* Only the first sectors are kept. */
+  SURVIVAL_CUT,
+  /* The data is lost, but the file keeps the length that the write gave it. */
+  SURVIVAL_ONLY_LENGTH,
 };
 
 /* A request header, followed by `length` bytes of payload. */

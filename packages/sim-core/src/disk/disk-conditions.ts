@@ -39,4 +39,8 @@ export class DiskConditions {
   scattersData = true;
   tears = false;
   tearsCells = false;
+
+  get keepsUnsyncedWrites(): boolean {
+    return this.keepsPrefix || this.tears || this.scatterPpm > 0;
+  }
 }

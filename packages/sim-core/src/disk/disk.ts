@@ -8,8 +8,8 @@ import type { Payload } from '../values/payload.ts';
  * Reads and writes may throw a `DiskError`. A failed write changes nothing. If a handler does not catch the error, the
  * program stops and restarts later.
  *
- * A write is durable once a sync that started after it completes. A healthy disk makes writes durable in order. Faults
- * may reorder or tear the writes that are pending during a power loss.
+ * A write is durable once a sync that started after it completes. A power loss can keep some of the unsynced writes. On
+ * a healthy disk, log records and cells then survive whole and in order, but a file can keep any of its sectors.
  */
 export interface Disk {
   /** Returns the named log, which is empty if it doesn't exist yet. Don't store the returned object in the state. */

@@ -1,18 +1,19 @@
 /**
  * Files that a node keeps outside the simulation, such as a real server's data. Their owner tracks unsynced changes,
- * and the node's disk faults decide which of those survive a power loss.
+ * and the engine decides which of those survive a power loss.
  */
 import type { Micros } from '../values/time.ts';
 import type { UnsyncedChange } from '../trace/facts.ts';
 import { DiskConditions } from './disk-conditions.ts';
 import type { DiskOwner } from './disk-owner.ts';
-import { countEffects, drawSurvival, KEPT, LOST, TORN, type Change, type Survival } from './power-loss.ts';
+import { countEffects, drawUnderFaults } from './power-loss.ts';
+import { CUT, drawSurvivals, KEPT, LOST, TORN, type Change, type Survival, type Survivors } from './survivors.ts';
 import { drawLie } from './sync-outcome.ts';
 
 export interface ExternalFiles {
   /** Stops the program that writes the files. Returns its unsynced changes, oldest first. */
   listUnsynced(): readonly UnsyncedChange[];
-  /** Keeps, drops or tears each unsynced change, as given by `outcomes`. `seed` picks the sectors that are torn. */
+  /** Keeps, drops or tears each unsynced change, as given by `outcomes`. `seed` picks the surviving sectors. */
   losePower(outcomes: readonly Survival[], seed: number): void;
   /** Stops the program and restores the files it originally started with. */
   wipe(): void;
@@ -60,12 +61,15 @@ export class ExternalDisk implements ExternalSyncs {
   }
 
   /** Simulates a power loss and returns a summary of the lost changes. */
-  losePower(): UnsyncedChange[] {
+  losePower(survives: Survivors): UnsyncedChange[] {
     const changes = this.#files.listUnsynced();
     if (changes.length === 0) return [];
     const conditions = this.#disk.conditions ?? new DiskConditions();
     const stream = this.#owner.stream('power-loss');
-    const outcomes = withJournaledMetadata(changes, drawSurvival(changes.map(toChange), conditions, stream));
+    const outcomes =
+      survives === 'nothing'
+        ? withJournaledMetadata(changes, drawUnderFaults(changes.map(toChange), conditions, stream))
+        : drawSurvivals(changes.map(toChange), survives, stream);
     const count = (outcome: Survival): number => outcomes.filter((each) => each === outcome).length;
     countEffects({ kept: count(KEPT), torn: count(TORN) }, conditions, this.#owner);
     this.#files.losePower(outcomes, stream.next() >>> 0);
@@ -75,7 +79,7 @@ export class ExternalDisk implements ExternalSyncs {
 
 function toChange(change: UnsyncedChange): Change {
   if (change.type === 'entry') return { type: 'other', file: undefined };
-  if (change.type === 'write') return { type: 'data', file: change.name };
+  if (change.type === 'write') return { type: 'file-data', file: change.name };
   return { type: change.bytes === 0 ? 'removal' : 'other', file: change.name };
 }
 
@@ -90,12 +94,13 @@ function withJournaledMetadata(changes: readonly UnsyncedChange[], drawn: readon
 
 /** Lists torn writes, then the lost bytes per file (most recently written first), then lost metadata changes. */
 function summarize(changes: readonly UnsyncedChange[], outcomes: readonly Survival[]): UnsyncedChange[] {
-  const lost = changes.filter((_, at) => outcomes[at] === LOST);
+  const isTorn = (at: number): boolean => outcomes[at] === TORN || outcomes[at] === CUT;
+  const lost = changes.filter((_, at) => outcomes[at] !== KEPT && !isTorn(at));
   const bytesByName = new Map<string, number>();
   for (const { name, bytes } of lost.filter((change) => change.type === 'write').reverse())
     bytesByName.set(name, (bytesByName.get(name) ?? 0) + bytes);
   return [
-    ...changes.filter((_, at) => outcomes[at] === TORN).map((change) => ({ ...change, isTorn: true })),
+    ...changes.filter((_, at) => isTorn(at)).map((change) => ({ ...change, isTorn: true })),
     ...Array.from(bytesByName, ([name, bytes]) => ({ type: 'write', name, bytes }) as const),
     ...withoutTemporaryFiles(lost.filter(({ type }) => type !== 'write')),
   ];

@@ -1,5 +1,6 @@
 /**
- * Decides which unsynced writes survive a power loss. Without faults, none do.
+ * Applies a power loss to a simulated disk's unsynced writes. The crash normally says what survives (`survivors.ts`).
+ * If it doesn't, these faults can let writes survive:
  *
  * - `partial-sync`: a random number of the oldest writes survive.
  * - `reordered-writes`: each write survives with some probability. With `survivors: 'metadata'`, file and log data is
@@ -32,25 +33,21 @@ import {
 import type { SimCell } from './sim-cell.ts';
 import { applyToImage, SimFile } from './sim-file.ts';
 import { NOT_WRITTEN, type SimLog } from './sim-log.ts';
+import {
+  CUT,
+  drawSurvivals,
+  KEPT,
+  LOST,
+  ONLY_LENGTH,
+  TORN,
+  type Change,
+  type Survival,
+  type Survivors,
+} from './survivors.ts';
 
-const DATA_WRITES: ReadonlySet<number> = new Set([APPEND, REWRITE, FILE_WRITE]);
 const REMOVALS: ReadonlySet<number> = new Set([TRUNCATE, COMPACT, FILE_REMOVE]);
 
-export const LOST = 0;
-export const KEPT = 1;
-export const TORN = 2;
-
-export type Survival = typeof LOST | typeof KEPT | typeof TORN;
-
-/** An unsynced change to a simulated or a real file. */
-export interface Change {
-  /** A `removal` empties a file, or removes records from a log. All remaining metadata counts as `other`. */
-  readonly type: 'data' | 'removal' | 'other';
-  /** Any value that identifies the file or log. */
-  readonly file: unknown;
-}
-
-export interface Survivors {
+export interface SurvivorCounts {
   /** Number of writes that survived completely. */
   readonly kept: number;
   readonly torn: number;
@@ -59,11 +56,15 @@ export interface Survivors {
 /** Makes the surviving writes durable and discards the rest. */
 export function writeBackPartially(
   pending: PendingWrites,
+  survives: Survivors,
   conditions: DiskConditions,
   stream: RandomStream,
-): Survivors {
+): SurvivorCounts {
   const writes = pending.all();
-  const outcomes = drawOutcomes(writes, conditions, stream);
+  const outcomes =
+    survives === 'nothing'
+      ? drawOutcomes(writes, conditions, stream)
+      : drawSurvivals(writes.map(toChange), survives, stream);
   const cachedBytes = new CachedBytes();
   let kept = 0;
   let torn = 0;
@@ -73,7 +74,7 @@ export function writeBackPartially(
     if (outcome === KEPT) kept += 1;
     if (cached !== undefined && write.kind === FILE_WRITE && outcome !== LOST) {
       pending.dropOldest();
-      writeSectors(write, cached, () => outcome === KEPT || stream.chance(500_000));
+      writeSectors(write, cached, outcome, stream);
       if (outcome === TORN) torn += 1;
     } else if (outcome === KEPT) {
       pending.makeOldestDurable();
@@ -110,12 +111,19 @@ class CachedBytes {
   }
 }
 
-/** Copies the sectors that a file write touches from the cache to the disk. */
-function writeSectors({ file, index, value }: PendingWrite, cached: ByteImage, survives: () => boolean): void {
-  const target = file as SimFile;
-  const end = index + (value as Uint8Array).length;
-  for (let offset = index - (index % SECTOR_BYTES); offset < end; offset += SECTOR_BYTES) {
-    if (!survives()) continue;
+/** Copies the surviving sectors of a file write from the cache to the disk. */
+function writeSectors(write: PendingWrite, cached: ByteImage, outcome: Survival, stream: RandomStream): void {
+  const target = write.file as SimFile;
+  const start = write.index - (write.index % SECTOR_BYTES);
+  const writeEnd = write.index + (write.value as Uint8Array).length;
+  if (outcome === ONLY_LENGTH) {
+    if (writeEnd > target.durableLength) target.makeTruncateDurable(writeEnd);
+    return;
+  }
+  const lastSector = Math.max(0, Math.ceil((writeEnd - start) / SECTOR_BYTES) - 1);
+  const end = outcome === CUT ? start + stream.int(0, lastSector) * SECTOR_BYTES : writeEnd;
+  for (let offset = start; offset < end; offset += SECTOR_BYTES) {
+    if (outcome === TORN && !stream.chance(500_000)) continue;
     // If a truncation was lost, the file is longer on the disk. The rest of the cached sector is zeros.
     const sector = new Uint8Array(Math.min(SECTOR_BYTES, Math.max(cached.length, target.durableLength) - offset));
     sector.set(cached.read(offset, SECTOR_BYTES));
@@ -124,10 +132,10 @@ function writeSectors({ file, index, value }: PendingWrite, cached: ByteImage, s
 }
 
 /** Updates the coverage counters of the faults that let unsynced writes survive a power loss. */
-export function countEffects({ kept, torn }: Survivors, conditions: DiskConditions, owner: DiskOwner): void {
+export function countEffects({ kept, torn }: SurvivorCounts, conditions: DiskConditions, owner: DiskOwner): void {
   if (kept > 0 && conditions.keepsPrefix) owner.hadEffect('partial-sync');
   if (kept > 0 && conditions.scatterPpm > 0) owner.hadEffect('reordered-writes');
-  if (torn > 0) owner.hadEffect('torn-write');
+  if (torn > 0 && conditions.tears) owner.hadEffect('torn-write');
 }
 
 /** Tears the oldest write, which is to a log or cell. If the write is atomic, does nothing and returns false. */
@@ -146,15 +154,19 @@ function tear(pending: PendingWrites, write: PendingWrite, tearsCells: boolean):
   return false;
 }
 
-/** Randomly decides whether each unsynced change is kept, lost or torn. */
-export function drawSurvival(changes: readonly Change[], conditions: DiskConditions, stream: RandomStream): Survival[] {
+/** Randomly decides whether the active faults keep, lose or tear each unsynced change. */
+export function drawUnderFaults(
+  changes: readonly Change[],
+  conditions: DiskConditions,
+  stream: RandomStream,
+): Survival[] {
   const { keepsPrefix, scatterPpm, scattersData, tears } = conditions;
   const length = keepsPrefix || tears ? stream.int(0, changes.length) : 0;
   const outcomes: Survival[] = changes.map((_, position) => (position < length ? KEPT : LOST));
   if (scatterPpm > 0) {
-    for (const [position, { type }] of changes.entries()) {
+    for (const [position, change] of changes.entries()) {
       const survives = stream.chance(scatterPpm);
-      if (survives && (scattersData || type !== 'data')) outcomes[position] = KEPT;
+      if (survives && (scattersData || !isData(change))) outcomes[position] = KEPT;
     }
   }
   if (tears && length < changes.length && outcomes[length] === LOST) outcomes[length] = TORN;
@@ -166,23 +178,28 @@ export function drawSurvival(changes: readonly Change[], conditions: DiskConditi
 function keepEarlierRemovals(changes: readonly Change[], outcomes: Survival[]): void {
   const filesWithData = new Set<unknown>();
   for (let position = changes.length - 1; position >= 0; position -= 1) {
-    const { type, file } = changes[position]!;
-    if (type === 'data' && outcomes[position] !== LOST) filesWithData.add(file);
-    if (type === 'removal' && filesWithData.has(file)) outcomes[position] = KEPT;
+    const change = changes[position]!;
+    if (isData(change) && outcomes[position] !== LOST) filesWithData.add(change.file);
+    if (change.type === 'removal' && filesWithData.has(change.file)) outcomes[position] = KEPT;
   }
 }
 
+function isData({ type }: Change): boolean {
+  return type === 'file-data' || type === 'record';
+}
+
 function drawOutcomes(writes: readonly PendingWrite[], conditions: DiskConditions, stream: RandomStream): Survival[] {
-  const outcomes = drawSurvival(writes.map(toChange), conditions, stream);
+  const outcomes = drawUnderFaults(writes.map(toChange), conditions, stream);
   loseAfterMissingRecords(writes, outcomes);
   loseAfterBarriers(writes, outcomes);
   return outcomes;
 }
 
-function toChange({ kind, file, index }: PendingWrite): Change {
-  if (DATA_WRITES.has(kind)) return { type: 'data', file };
+function toChange({ kind, file, index, isBarrier }: PendingWrite): Change {
+  if (kind === FILE_WRITE) return { type: 'file-data', file, isBarrier };
+  if (kind === APPEND || kind === REWRITE) return { type: 'record', file, isBarrier };
   const isRemoval = REMOVALS.has(kind) || (kind === FILE_TRUNCATE && index === 0);
-  return { type: isRemoval ? 'removal' : 'other', file };
+  return { type: isRemoval ? 'removal' : 'other', file, isBarrier };
 }
 
 /** Ends each log at its first unsynced record that is lost or torn, as the real host does when it recovers. */

@@ -4,8 +4,8 @@
  *
  * The model focuses on which data survives. It leaves out:
  *
- * - Background writeback. A power loss discards all unsynced writes, so a missing sync is caught quickly. Faults can
- *   let some of those writes survive (`power-loss.ts`).
+ * - Background writeback. Writes stay unsynced indefinitely, so a missing sync is caught quickly. Each power loss
+ *   decides which of them survive (`survivors.ts`).
  * - Per-file syncs for state machines. Their syncs cover the whole disk, so a single counter tracks what is durable.
  *   Node.js processes sync one file at a time, through `page-cache.ts`.
  * - Read and write latency, because handlers cannot block. Everything fits in the cache. Only syncs and `File.prefetch`
@@ -41,6 +41,7 @@ import { ReadTimer } from './read-timer.ts';
 import { SimCell, type CellSave } from './sim-cell.ts';
 import { SimFile, type FileSave } from './sim-file.ts';
 import { SimLog, type LogSave } from './sim-log.ts';
+import type { Survivors } from './survivors.ts';
 import { DONE, drawSyncOutcome, FAILED_AND_REVERTED, LIE, loseWrites, writeBack } from './sync-outcome.ts';
 import { SyncTimer } from './sync-timer.ts';
 
@@ -329,16 +330,15 @@ export class SimDisk implements Disk {
     this.#usedBytes = -1;
   }
 
-  /** Discards the cache. Unsynced writes are lost, except for those that active faults let survive. */
-  losePower(): void {
-    const { conditions } = this;
+  /** Discards the cache. Unsynced writes are lost, except for those that `survives` or an active fault keeps. */
+  losePower(survives: Survivors = 'nothing'): void {
     this.#pageCache?.writeBackAll();
     this.#pageCache?.clear();
-    const mayKeepWrites =
-      conditions !== null && (conditions.keepsPrefix || conditions.tears || conditions.scatterPpm > 0);
+    const mayKeepWrites = survives !== 'nothing' || this.conditions?.keepsUnsyncedWrites === true;
     if (mayKeepWrites && this.#pending.length > 0) {
-      const survivors = writeBackPartially(this.#pending, conditions, this.#owner.stream('power-loss'));
-      countEffects(survivors, conditions, this.#owner);
+      const conditions = this.conditions ?? new DiskConditions();
+      const counts = writeBackPartially(this.#pending, survives, conditions, this.#owner.stream('power-loss'));
+      countEffects(counts, conditions, this.#owner);
     }
     this.powerLossCount += 1;
     this.readTimer.clear();

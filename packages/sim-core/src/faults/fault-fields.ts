@@ -1,4 +1,5 @@
 /** Fields shared by many fault kinds, and shorthands for declaring common field types. */
+import { SURVIVORS } from '../disk/survivors.ts';
 import type { FaultField, FaultWindow, FieldType, Target } from '../values/fault-data.ts';
 
 /** A fault that affects a list of nodes for a period of time. */
@@ -19,3 +20,5 @@ export function choice(name: string, choices: readonly string[], byDefault: stri
 export function optional(name: string, type: FieldType, description: string, ifAbsent: string): FaultField {
   return { name, type, default: null, description, details: `if omitted: ${ifAbsent}` };
 }
+
+export const SURVIVES_FIELD = choice('survives', SURVIVORS, 'nothing', 'which unsynced writes survive a power loss');

@@ -28,7 +28,7 @@ export class OpenRun {
     this.#execute(() => {
       for (const node of world.nodes) {
         format(node, world);
-        if (node.id === late) beginOutage(node, 'power', world);
+        if (node.id === late) beginOutage(node, { loss: 'power' }, world);
         else boot(node, world);
       }
     });
@@ -40,7 +40,7 @@ export class OpenRun {
 
   /** Cuts the node's power and leaves it down. */
   crash(node: NodeId): void {
-    this.#execute(() => beginOutage(this.#world.nodes[node]!, 'power', this.#world));
+    this.#execute(() => beginOutage(this.#world.nodes[node]!, { loss: 'power' }, this.#world));
   }
 
   /** Continues until this time, or until `isDone` returns true after an event. */

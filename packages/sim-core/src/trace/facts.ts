@@ -4,6 +4,7 @@
  * Facts are plain JSON. The engine passes along facts of any type, such as those from a database server, but only
  * understands the ones defined here.
  */
+import type { Survivors } from '../disk/survivors.ts';
 import type { Call, CallAction } from '../values/calls.ts';
 import type { Micros } from '../values/time.ts';
 import type { SourcePlace } from './call-records.ts';
@@ -21,6 +22,8 @@ export interface CallFaultFact extends Pick<Call, 'kind' | 'medium' | 'receiver'
   readonly code?: number;
   /** The node that loses power, for the `crash-callee` action. */
   readonly callee?: string;
+  /** Which unsynced writes survive, for the actions that cut a node's power. */
+  readonly survives?: Survivors;
   /** For the `hold` action, the kind of call that must start before the delayed call can continue. */
   readonly awaits: string;
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { DiskError } from '../../src/index.ts';
+import { SURVIVORS, type DiskError, type Survivors } from '../../src/index.ts';
 import type { SimDisk } from '../../src/disk/sim-disk.ts';
 import { NOT_WRITTEN } from '../../src/disk/sim-log.ts';
 import { worldOf } from '../support/inbox-worlds.ts';
@@ -14,13 +14,18 @@ type Lay = Partial<{
 }>;
 
 /** Returns the distinct results of reads after a power loss, over many seeds. */
-function outcomes(lay: Lay, write: (disk: SimDisk) => void, read: (disk: SimDisk) => unknown, seeds = 60): unknown[] {
+function outcomes(
+  lay: Lay | Survivors,
+  write: (disk: SimDisk) => void,
+  read: (disk: SimDisk) => unknown,
+  seeds = 60,
+): unknown[] {
   const seen = new Map<string, unknown>();
   for (let seed = 0; seed < seeds; seed += 1) {
     const { disk } = diskOfItsOwn(String(seed));
     write(disk);
-    Object.assign(disk.addConditions(), lay);
-    disk.losePower();
+    if (typeof lay === 'object') Object.assign(disk.addConditions(), lay);
+    disk.losePower(typeof lay === 'string' ? lay : 'nothing');
     const result = read(disk);
     seen.set(JSON.stringify(result), result);
   }
@@ -43,7 +48,7 @@ const abc = (disk: SimDisk): void => {
 };
 
 describe('a power loss', () => {
-  it('discards all unsynced writes on a healthy disk', () => {
+  it('discards all unsynced writes, unless it says otherwise', () => {
     expect(outcomes({}, abc, readLog)).toEqual([[]]);
   });
 
@@ -193,6 +198,70 @@ describe('a power loss', () => {
     syncNow(disk);
     disk.losePower();
     expect(readLog(disk)).toEqual(['a', 'b']);
+  });
+});
+
+describe('what survives a power loss', () => {
+  /** Each letter stands for one sector, and a dot for a sector of zeros. */
+  const writeSectors = (disk: SimDisk, sector: number, letters: string, name = 'data'): void => {
+    const text = letters.replace(/./g, (letter) => letter.repeat(512));
+    disk.file(name).write(512 * sector, Buffer.from(text));
+  };
+  const readSectors = (disk: SimDisk, name = 'data'): string => {
+    const text = Buffer.from(disk.file(name).read(0, 4_096)).toString();
+    return text.replaceAll('\0', '.').replace(/(.)\1{511}/g, '$1');
+  };
+
+  it.each<[Survivors, string[]]>([
+    ['nothing', ['o']],
+    ['everything', ['XYZ']],
+    ['prefix', ['X', 'XY', 'o']],
+    ['metadata', ['o', 'o..']],
+    ['subset', ['X', 'X.Z', 'XY', 'XYZ', 'o', 'o.Z', 'oY', 'oYZ']],
+  ])('with %s, a file holds one of %j', (survives, expected) => {
+    const write = (disk: SimDisk): void => {
+      writeSectors(disk, 0, 'o');
+      syncNow(disk);
+      writeSectors(disk, 0, 'XY');
+      writeSectors(disk, 2, 'Z');
+    };
+    expect(outcomes(survives, write, readSectors, 200)).toEqual(expected);
+  });
+
+  it.each(SURVIVORS)('with %s, log records and cells stay whole and in order', (survives) => {
+    const write = (disk: SimDisk): void => {
+      disk.log('wal').append('a');
+      disk.cell('term').write('b');
+      disk.log('index').append('c');
+    };
+    const read = (disk: SimDisk): string =>
+      [...readLog(disk), disk.cell('term').read(), ...readLog(disk, 'index')].join('');
+    expect(['', 'a', 'ab', 'abc']).toEqual(expect.arrayContaining(outcomes(survives, write, read)));
+  });
+
+  it.each<[Survivors, string[]]>([
+    ['metadata', ['-/', 'X/', 'X/.']],
+    ['subset', ['-/', 'X/', 'X/Y']],
+  ])('with %s, nothing after a barrier survives without all the writes before it', (survives, expected) => {
+    const write = (disk: SimDisk): void => {
+      writeSectors(disk, 0, '-');
+      syncNow(disk);
+      writeSectors(disk, 0, 'X');
+      disk.barrier();
+      writeSectors(disk, 0, 'Y', 'index');
+    };
+    const read = (disk: SimDisk): string => `${readSectors(disk)}/${readSectors(disk, 'index')}`;
+    expect(outcomes(survives, write, read)).toEqual(expected);
+  });
+
+  it("with subset, a file's old data never mixes with data written after it was emptied", () => {
+    const write = (disk: SimDisk): void => {
+      writeSectors(disk, 0, 'oo');
+      syncNow(disk);
+      disk.file('data').truncate(0);
+      writeSectors(disk, 0, 'X');
+    };
+    expect(outcomes('subset', write, readSectors)).toEqual(['', 'X', 'oo']);
   });
 });
 

@@ -1,5 +1,5 @@
 /** Describes faults, crashes, exits and restarts. */
-import { findFaultDefinition, formatMicros, type Fault } from '@barksim/sim-core';
+import { describeSurvivors, findFaultDefinition, formatMicros, type Fault } from '@barksim/sim-core';
 import { callFaultInWords, faultInWords } from '../../model/describe-event.ts';
 import type { CrashedFile } from '../../model/run-activity.ts';
 import type { EventSentence } from '../../model/run-event.ts';
@@ -57,8 +57,10 @@ function describePlanned(
     const subject = `${listNames(targets, MAX_NAMES)} ${targets.length === 1 ? 'is' : 'are each'}`;
     return { text: `Fault: ${subject} cut off from all other nodes until ${end}`, remarks };
   }
-  if (verbs !== undefined)
-    return { text: `Fault: ${listNames(targets, MAX_NAMES)} ${verbs[targets.length === 1 ? 0 : 1]} until ${end}` };
+  if (verbs !== undefined) {
+    const outage = `${listNames(targets, MAX_NAMES)} ${verbs[targets.length === 1 ? 0 : 1]} until ${end}`;
+    return { text: `Fault: ${outage}${fault.kind === 'crash' ? describeSurvivors(fault) : ''}` };
+  }
   if (definition !== undefined && definition.inWords === undefined)
     return { text: `Fault (${fault.kind})${scope && ` ${scope}`}: ${definition.summary}`, remarks };
   // A deploy is usually over long before its `until`.

@@ -65,10 +65,22 @@ static void write_some_sectors(int fd, struct extent sectors, uint64_t seed) {
   }
 }
 
-static void redo_file_change(const struct change *change, struct extent sectors, bool is_torn, uint32_t seed) {
+static void write_first_sectors(int fd, struct extent sectors, uint64_t seed) {
+  if (sectors.length == 0) return;
+  sectors.length = mix_bits(seed) % howmany(sectors.length, SECTOR_BYTES) * SECTOR_BYTES;
+  write_extent(fd, sectors);
+}
+
+static void extend_to(int fd, off_t length) {
+  if (lseek(fd, 0, SEEK_END) < length) require_restored(ftruncate(fd, length) == 0);
+}
+
+static void redo_file_change(const struct change *change, struct extent sectors, enum survival fate, uint32_t seed) {
   int fd = change->file->fd;
   if (change->kind == CHANGE_RESIZE) require_restored(ftruncate(fd, change->length) == 0);
-  else if (is_torn) write_some_sectors(fd, sectors, seed);
+  else if (fate == SURVIVAL_TORN) write_some_sectors(fd, sectors, seed);
+  else if (fate == SURVIVAL_CUT) write_first_sectors(fd, sectors, seed);
+  else if (fate == SURVIVAL_ONLY_LENGTH) extend_to(fd, change->overwritten.offset + change->length);
   else write_extent(fd, sectors);
 }
 
@@ -84,7 +96,7 @@ void lose_power(const char *survivals, size_t count, uint32_t seed) {
   }
   for (size_t i = 0; i < count; i += 1) {
     if (changes[i].kind == CHANGE_ENTRY || survivals[i] == SURVIVAL_LOST) continue;
-    redo_file_change(&changes[i], sectors[i], survivals[i] == SURVIVAL_TORN, seed + i);
+    redo_file_change(&changes[i], sectors[i], survivals[i], seed + i);
     free(sectors[i].bytes);
   }
   free(sectors);

@@ -3,7 +3,15 @@ import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { defineScenario } from '@barksim/authoring';
 import { nodeProcess } from '@barksim/services';
-import { callFromEventLoop, runSeed, SECOND, type Fault, type Scenario, type TraceLine } from '@barksim/sim-core';
+import {
+  callFromEventLoop,
+  runSeed,
+  SECOND,
+  type Fault,
+  type Scenario,
+  type Survivors,
+  type TraceLine,
+} from '@barksim/sim-core';
 import { linuxServer } from '../../../src/index.ts';
 import { run, writeFiles } from '../../postgres/run-sql.ts';
 import { testProgram } from './test-program.ts';
@@ -49,9 +57,10 @@ async function readsOf(phases: string[], faults: Fault[] = [CRASH], seed = 1): P
 
 /** Returns the distinct results across several seeds, with one character per sector. */
 async function outcomesOf(phases: string[], fault: Fault): Promise<string[]> {
+  const faults = fault.kind === 'crash' ? [fault] : [fault, CRASH];
   const outcomes = new Set<string>();
   for (let seed = 1; seed <= 12; seed += 1)
-    outcomes.add((await readsOf(phases, [fault, CRASH], seed)).replace(/(.)\1{511}/g, '$1'));
+    outcomes.add((await readsOf(phases, faults, seed)).replace(/(.)\1{511}/g, '$1'));
   return [...outcomes].sort();
 }
 
@@ -95,6 +104,14 @@ describe('a power loss', () => {
     ],
   ])('keeps %s', async (_name, steps, expected) => {
     expect(await readsOf([steps, READ_ALL])).toBe(expected);
+  });
+
+  it.each<[Survivors, string[]]>([
+    ['prefix', ['[XY]', '[X]', '[o]']],
+    ['metadata', ['[o..]', '[o]']],
+  ])('can keep a write in part, if its survivors are: %s', async (survives, expected) => {
+    const steps = `write-sync a 0 ${sectors('o')}; write a 0 ${sectors('XYZ')}`;
+    expect(await outcomesOf([steps, 'read a'], { ...CRASH, survives } as Fault)).toEqual(expected);
   });
 
   it('ignores failed calls', async () => {

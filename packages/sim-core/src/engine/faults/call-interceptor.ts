@@ -14,9 +14,10 @@ import type { FaultWindow, Target } from '../../values/fault-data.ts';
 import type { NodeId, Typed } from '../../values/ids.ts';
 import { formatMicros, MILLISECOND, type Micros } from '../../values/time.ts';
 import type { CallFaultFact } from '../../trace/facts.ts';
+import { describeSurvivors } from '../../disk/survivors.ts';
 import { standsFor } from '../../trace/masked-names.ts';
 import { StopSignal } from '../handlers/exit-signal.ts';
-import { endOutage, losePower, pauseNode, resumeNode } from '../node/node-life.ts';
+import { endOutage, losePower, pauseNode, resumeNode, type WithSurvivors } from '../node/node-life.ts';
 import type { SimNode } from '../node/sim-node.ts';
 import type { World } from '../world.ts';
 
@@ -182,11 +183,11 @@ export class CallInterceptor {
   #stopCaller(position: number, node: SimNode, call: Call): void {
     // The reply may arrive after the end of the fault.
     if (this.#world.faults.core !== null || !this.#targets.some((target) => target.position === position)) return;
-    const { action } = this.#faultAt(position);
+    const fault = this.#faultAt(position);
     this.#recordHit(position, node, call);
     this.#addEffect({ position, node: node.id });
-    if (action === 'pause') pauseNode(node);
-    else throw new StopSignal(action === 'kill' ? 'process' : 'power');
+    if (fault.action === 'pause') pauseNode(node);
+    else throw new StopSignal(fault.action === 'kill' ? { loss: 'process' } : fault);
   }
 
   /** Slows the node's syncs until it replies or the fault ends. Returns the effect's id. */
@@ -211,7 +212,7 @@ export class CallInterceptor {
     if (effect === undefined) return;
     this.#endEffect(effect);
     if (effect.holdsSyncs !== true) return;
-    losePower(this.#world.nodes[effect.node]!, this.#world);
+    losePower(this.#world.nodes[effect.node]!, this.#faultAt(effect.position), this.#world);
     this.#addEffect({ position: effect.position, node: effect.node });
   }
 
@@ -245,7 +246,7 @@ export class CallInterceptor {
   }
 
   #factOf(position: number, { kind, medium, receiver, callee }: Call): CallFaultFact {
-    const { action, code, awaits = kind } = this.#faultAt(position);
+    const { action, code, survives, awaits = kind } = this.#faultAt(position);
     return {
       type: 'call-fault',
       action,
@@ -255,6 +256,7 @@ export class CallInterceptor {
       awaits,
       ...(receiver && { receiver }),
       ...(code !== undefined && { code }),
+      ...(survives && { survives }),
       ...(action === 'crash-callee' && { callee: this.#world.nodes[callee!]!.name }),
     };
   }
@@ -307,9 +309,12 @@ export function describeCallFault(fact: CallFaultFact): string {
     case 'kill':
       return `is killed ${after}`;
     case 'crash':
-      return `loses power ${after}`;
+      return `loses power ${after}${describeSurvivors(fact)}`;
     case 'crash-callee':
-      return `sends ${call}, and ${fact.callee} loses power right after its reply (disk syncs are slow until then)`;
+      return (
+        `sends ${call}, and ${fact.callee} loses power right after its reply (disk syncs are slow until then)` +
+        describeSurvivors(fact)
+      );
   }
 }
 
@@ -317,7 +322,7 @@ export function describeCallFault(fact: CallFaultFact): string {
  * A fault that targets individual calls, such as HTTP requests, SQL statements or file operations. Calls are counted
  * across all of `nodes`. Once the fault hits a call, `call` and `occurrence` are updated to identify that call.
  */
-export interface CallFault extends FaultWindow {
+export interface CallFault extends FaultWindow, WithSurvivors {
   readonly kind: 'call-fault';
   readonly nodes: readonly Target[];
   readonly action: CallAction;

@@ -242,9 +242,9 @@ export class RoundController {
   }
 
   #restart(nodes: readonly Target[]): void {
-    const { kinds } = this.#rounds;
+    const { kinds, survives } = this.#rounds;
     const kills = kinds.includes('kill') && (!kinds.includes('crash') || this.#random.chance(this.#style.killPpm));
-    this.#startIfAllowed({ kind: kills ? 'kill' : 'crash', nodes }, 1);
+    this.#startIfAllowed(kills ? { kind: 'kill', nodes } : { kind: 'crash', nodes, ...(survives && { survives }) }, 1);
   }
 
   /** Delays these nodes' messages until a later round, but not beyond the end of the last round. */

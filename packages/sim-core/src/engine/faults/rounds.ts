@@ -3,6 +3,7 @@
  * may also hit individual nodes. Rounds need no knowledge of the protocol, unlike faults triggered by events such as
  * elections (docs/reference/faults.md).
  */
+import type { Survivors } from '../../disk/survivors.ts';
 import { SeededStreams } from '../../random/seeded-streams.ts';
 import type { RandomStream } from '../../random/stream.ts';
 import type { AnyFault } from '../../values/fault-data.ts';
@@ -36,6 +37,8 @@ export interface Rounds extends RoundScope {
   readonly count?: number;
   /** If set, the first round targets this node and starts at the first event at or after `fromMicros`. */
   readonly firstNode?: NodeId;
+  /** Which unsynced writes survive the rounds' power losses. Default: `nothing`. */
+  readonly survives?: Survivors;
   /** The scenario's own faults, such as disk damage, which rounds may repeat on the same nodes. */
   readonly repeats?: readonly AnyFault[];
 }

@@ -1,5 +1,5 @@
 import { DiskError } from '../../disk/disk-error.ts';
-import type { CrashLoss } from '../node/node-life.ts';
+import type { WithLoss } from '../node/node-life.ts';
 
 /** Thrown by `host.exit` to end a program. Programs must not catch it. */
 export class ExitSignal extends Error {
@@ -14,12 +14,12 @@ export class ExitSignal extends Error {
 
 /** Thrown when a fault takes a node down in the middle of a handler. The fault is responsible for restarting it. */
 export class StopSignal extends Error {
-  readonly loss: CrashLoss;
+  readonly crash: WithLoss;
 
-  constructor(loss: CrashLoss) {
+  constructor(crash: WithLoss) {
     super('stopped by a fault');
     this.name = 'StopSignal';
-    this.loss = loss;
+    this.crash = crash;
   }
 }
 

@@ -9,7 +9,7 @@ import { wrapHost } from '../../contract/wrap-host.ts';
 import type { NodeId, Typed } from '../../values/ids.ts';
 import type { Host } from '../../contract/node-contract.ts';
 import { CrashSignal } from '../handlers/crash-signal.ts';
-import { beginOutageFor, type CrashLoss } from './node-life.ts';
+import { beginOutageFor, type WithLoss } from './node-life.ts';
 import type { SimNode } from './sim-node.ts';
 import type { World } from '../world.ts';
 
@@ -30,11 +30,10 @@ export const CRASH_POINTS = [
 export type CrashPoint = (typeof CRASH_POINTS)[number];
 
 /** The fields of a `crash-at` fault that this file uses. */
-interface CrashOrder {
+interface CrashOrder extends WithLoss {
   readonly point: CrashPoint;
   readonly handling?: string;
   readonly occurrence?: number;
-  readonly loss?: CrashLoss;
 }
 
 export interface ArmedCrash {
@@ -92,7 +91,7 @@ function crashHere(node: SimNode, world: World): void {
     if (left > 0) continue;
     world.tracer?.within('crash-point', { node: node.name, type: order.point });
     world.results.tally.sometimes('effect/crash-at');
-    beginOutageFor(label, node, order.loss ?? 'power', world);
+    beginOutageFor(label, node, order, world);
   }
   node.armedCrashes = node.armedCrashes.filter(({ left }) => left > 0);
   // The old wrapper throws on every call. If another crash is armed, the next boot needs a new one.

@@ -3,6 +3,7 @@
  * the last one ends.
  */
 import { findLostWrites } from '../../disk/lost-writes.ts';
+import type { Survivors } from '../../disk/survivors.ts';
 import { MILLISECOND, type Micros } from '../../values/time.ts';
 import type { LostWritesFact, ProgramEndFact } from '../../trace/facts.ts';
 import { RESTART } from '../../events/event-kind.ts';
@@ -13,6 +14,20 @@ import type { World } from '../world.ts';
 /** The kind of crash. A `process` crash loses state and timers, and a `power` crash also loses unsynced writes. */
 export type CrashLoss = 'process' | 'power';
 
+/** The fields of a fault that cuts a node's power. */
+export interface WithSurvivors {
+  /** Which unsynced writes survive the power loss. Default: `nothing`. */
+  readonly survives?: Survivors;
+}
+
+/** The fields of a fault that either kills a process or cuts its node's power. */
+export interface WithLoss extends WithSurvivors {
+  /**
+   * With `process`, the node loses its memory and timers. With `power` (the default), it also loses unsynced writes.
+   */
+  readonly loss?: CrashLoss;
+}
+
 /** During a deploy, the delay between the old process exiting and the new one starting. */
 const SUCCESSOR_MICROS: Micros = 50 * MILLISECOND;
 
@@ -20,15 +35,15 @@ const SUCCESSOR_MICROS: Micros = 50 * MILLISECOND;
 const BACKOFF_DIVISOR = 4;
 
 /** Begins an outage in which the node loses power. Unsynced writes are lost even if the process was already dead. */
-export function losePower(node: SimNode, world: World): void {
+export function losePower(node: SimNode, { survives = 'nothing' }: WithSurvivors, world: World): void {
   const endRecord = node.hasPower ? world.activity?.beginCrash(node, 'power') : undefined;
   // For processes, the crash record already lists the affected files.
   const isTraced = world.tracer !== null && node.nodeKind.inspector.filesOf === undefined;
   const contents = isTraced ? node.disk.save() : undefined;
-  node.disk.losePower();
+  node.disk.losePower(survives);
   endRecord?.();
   const writes = contents === undefined ? [] : findLostWrites(contents, node.disk.save());
-  const external = node.disk.external?.losePower() ?? [];
+  const external = node.disk.external?.losePower(survives) ?? [];
   if (writes.length + external.length > 0) {
     const fact: LostWritesFact = { type: 'lost-writes', writes: [...writes, ...external] };
     world.tracer?.within('lost-writes', { node: node.name, fact });
@@ -67,9 +82,9 @@ function endProcess(node: SimNode, world: World): void {
   stopProcess(node, world);
 }
 
-export function beginOutage(node: SimNode, loss: CrashLoss, world: World): void {
-  if (loss === 'power') losePower(node, world);
-  else killProcess(node, world);
+export function beginOutage(node: SimNode, crash: WithLoss, world: World): void {
+  if (crash.loss === 'process') killProcess(node, world);
+  else losePower(node, crash, world);
 }
 
 function stopProcess(node: SimNode, world: World): void {
@@ -90,7 +105,7 @@ function stopProcess(node: SimNode, world: World): void {
 
 /** Stops a program that exited or hit an uncaught disk error, and schedules a restart if its policy allows. */
 export function endProgram(node: SimNode, world: World, reason: ProgramEnd): void {
-  if (reason instanceof StopSignal) return beginOutage(node, reason.loss, world);
+  if (reason instanceof StopSignal) return beginOutage(node, reason.crash, world);
   const isExit = reason instanceof ExitSignal;
   const fact: ProgramEndFact = isExit
     ? { type: 'exit', code: reason.code }
@@ -124,9 +139,9 @@ export function endOutage(node: SimNode, world: World): void {
 }
 
 /** Begins a labeled outage for `endOutageFor` to end. Used by faults that may crash a node any number of times. */
-export function beginOutageFor(label: string, node: SimNode, loss: CrashLoss, world: World): void {
+export function beginOutageFor(label: string, node: SimNode, crash: WithLoss, world: World): void {
   node.downFor.push(label);
-  beginOutage(node, loss, world);
+  beginOutage(node, crash, world);
 }
 
 /** Ends the outage that `beginOutageFor` began with this label, if there is one. */

@@ -1,7 +1,7 @@
 import { CALL_ACTIONS, stopsCaller } from '../../values/calls.ts';
 import type { CallFault } from '../../engine/faults/call-interceptor.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
-import { optional } from '../fault-fields.ts';
+import { optional, SURVIVES_FIELD } from '../fault-fields.ts';
 
 export const callFault: FaultDefinition<CallFault> = {
   kind: 'call-fault',
@@ -45,6 +45,7 @@ export const callFault: FaultDefinition<CallFault> = {
       default: null,
       description: "only count calls (or new kinds of calls) made after the plan's previous fault took effect",
     },
+    SURVIVES_FIELD,
   ],
   problem: ({ action, callees }) =>
     action === 'crash-callee' && callees === undefined

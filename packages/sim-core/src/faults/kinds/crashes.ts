@@ -7,28 +7,25 @@ import {
   endOutageFor,
   killProcess,
   losePower,
-  type CrashLoss,
+  type WithLoss,
+  type WithSurvivors,
 } from '../../engine/node/node-life.ts';
 import type { SimNode } from '../../engine/node/sim-node.ts';
 import type { World } from '../../engine/world.ts';
 import { NODES_FIELD, type AnyFault, type FaultField, type Target } from '../../values/fault-data.ts';
 import { WIDEST_SPREAD, type Micros } from '../../values/time.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
-import { choice, flag, optional, type NodesFault } from '../fault-fields.ts';
+import { choice, flag, optional, SURVIVES_FIELD, type NodesFault } from '../fault-fields.ts';
 
-export interface WithLoss {
-  /**
-   * With `process`, the node loses its memory and timers. With `power` (the default), it also loses unsynced writes.
-   */
-  readonly loss?: CrashLoss;
-}
-
-const LOSS_FIELD: FaultField = choice(
-  'loss',
-  ['process', 'power'],
-  'power',
-  'whether only the process dies, or the machine loses power, which also discards unsynced writes',
-);
+const LOSS_FIELDS: readonly FaultField[] = [
+  choice(
+    'loss',
+    ['process', 'power'],
+    'power',
+    'whether only the process dies, or the machine loses power, which also discards unsynced writes',
+  ),
+  SURVIVES_FIELD,
+];
 
 function endOutages(_fault: AnyFault, nodes: readonly SimNode[], world: World): void {
   for (const node of nodes) endOutage(node, world);
@@ -39,7 +36,7 @@ function endOwnOutages(fault: AnyFault, nodes: readonly SimNode[], world: World)
   for (const node of nodes) endOutageFor(world.faults.labelOf(fault), node, world);
 }
 
-export interface CrashFault extends NodesFault {
+export interface CrashFault extends NodesFault, WithSurvivors {
   readonly kind: 'crash';
 }
 
@@ -48,11 +45,11 @@ const crash: FaultDefinition<CrashFault> = {
   family: 'processes',
   summary: 'the nodes lose power, which erases their memory and unsynced writes; they reboot when the fault ends',
   source: 'Pillai et al., All File Systems Are Not Created Equal, OSDI 2014',
-  fields: [NODES_FIELD],
+  fields: [NODES_FIELD, SURVIVES_FIELD],
   takesEffectImmediately: true,
   impairs: ({ nodes }) => nodes,
-  begin(_fault, nodes, world) {
-    for (const node of nodes) losePower(node, world);
+  begin(fault, nodes, world) {
+    for (const node of nodes) losePower(node, fault, world);
   },
   end: endOutages,
 };
@@ -91,12 +88,12 @@ const restart: FaultDefinition<RestartFault> = {
   family: 'processes',
   summary: 'the nodes crash and reboot immediately, before other nodes can notice',
   source: 'restarts within an election timeout (Ongaro, Consensus: Bridging Theory and Practice, 3.8: persisted state)',
-  fields: [NODES_FIELD, LOSS_FIELD],
+  fields: [NODES_FIELD, ...LOSS_FIELDS],
   takesEffectImmediately: true,
   isMomentary: true,
   impairs: ({ nodes }) => nodes,
   begin(fault, nodes, world) {
-    for (const node of nodes) beginOutage(node, fault.loss ?? 'power', world);
+    for (const node of nodes) beginOutage(node, fault, world);
     for (const node of nodes) endOutage(node, world);
   },
 };
@@ -116,7 +113,7 @@ const crashAndWipe: FaultDefinition<CrashAndWipeFault> = {
   impairs: ({ nodes }) => nodes,
   begin(_fault, nodes, world) {
     for (const node of nodes) {
-      losePower(node, world);
+      losePower(node, {}, world);
       node.disk.wipe();
     }
   },
@@ -152,7 +149,7 @@ const crashAt: FaultDefinition<CrashAtFault> = {
       default: 1,
       description: 'crash the Nth time the node reaches this point',
     },
-    LOSS_FIELD,
+    ...LOSS_FIELDS,
   ],
   impairs: ({ nodes }) => nodes,
   problem({ handling }, { codes }) {
@@ -191,7 +188,7 @@ const correlatedCrash: FaultDefinition<CorrelatedCrashFault> = {
       max: WIDEST_SPREAD,
       description: 'maximum delay before each node crashes',
     },
-    LOSS_FIELD,
+    ...LOSS_FIELDS,
   ],
   takesEffectImmediately: true,
   impairs: ({ nodes }) => nodes,
@@ -202,7 +199,7 @@ const correlatedCrash: FaultDefinition<CorrelatedCrashFault> = {
     }
   },
   step(fault, place, nodes, world) {
-    beginOutageFor(world.faults.labelOf(fault), nodes[place]!, fault.loss ?? 'power', world);
+    beginOutageFor(world.faults.labelOf(fault), nodes[place]!, fault, world);
   },
   end: endOwnOutages,
 };
@@ -225,12 +222,12 @@ const bootLoop: FaultDefinition<BootLoopFault> = {
     { name: 'crashes', type: 'count', min: 1, max: 1_000, description: 'number of crashes' },
     { name: 'upMicros', type: 'micros', min: 1, description: 'time from a boot to the next crash' },
     { name: 'downMicros', type: 'micros', min: 1, description: 'time from a crash to the next boot' },
-    LOSS_FIELD,
+    ...LOSS_FIELDS,
   ],
   takesEffectImmediately: true,
   impairs: ({ nodes }) => nodes,
   begin(fault, nodes, world) {
-    for (const node of nodes) beginOutageFor(world.faults.labelOf(fault), node, fault.loss ?? 'power', world);
+    for (const node of nodes) beginOutageFor(world.faults.labelOf(fault), node, fault, world);
     world.faults.scheduleStep(fault, world.nowMicros + fault.downMicros, 1);
   },
   /** Odd steps are boots, even steps are crashes. */
@@ -239,7 +236,7 @@ const bootLoop: FaultDefinition<BootLoopFault> = {
     const label = world.faults.labelOf(fault);
     for (const node of nodes) {
       if (isBoot) endOutageFor(label, node, world);
-      else beginOutageFor(label, node, fault.loss ?? 'power', world);
+      else beginOutageFor(label, node, fault, world);
     }
     if (step < 2 * fault.crashes - 1) {
       world.faults.scheduleStep(fault, world.nowMicros + (isBoot ? fault.upMicros : fault.downMicros), step + 1);
@@ -259,7 +256,7 @@ const restartAs: FaultDefinition<RestartAsFault> = {
   family: 'processes',
   summary: 'the nodes restart with a different version of their program, and switch back when the fault ends',
   source: 'Zhang et al., Understanding and Detecting Software Upgrade Failures in Distributed Systems, SOSP 2021',
-  fields: [NODES_FIELD, { name: 'version', type: 'text', description: 'the version to switch to' }, LOSS_FIELD],
+  fields: [NODES_FIELD, { name: 'version', type: 'text', description: 'the version to switch to' }, ...LOSS_FIELDS],
   takesEffectImmediately: true,
   impairs: ({ nodes }) => nodes,
   problem: ({ nodes, version }, world) => findUnknownVersion(nodes, version, world),
@@ -267,14 +264,15 @@ const restartAs: FaultDefinition<RestartAsFault> = {
     // If faults overlap, the last one to start determines the version.
     node.wantedVersion = fault.version;
   },
-  begin({ loss = 'power' }, nodes, world) {
-    for (const node of nodes) restartAsWanted(node, loss, world);
+  begin(fault, nodes, world) {
+    for (const node of nodes) restartAsWanted(node, fault, world);
   },
-  end({ loss = 'power' }, nodes, world) {
-    for (const node of nodes) if (node.version !== node.wantedVersion) restartAsWanted(node, loss, world);
+  end(fault, nodes, world) {
+    for (const node of nodes) if (node.version !== node.wantedVersion) restartAsWanted(node, fault, world);
   },
   heal(_fault, nodes, world) {
-    for (const node of nodes) if (node.version !== node.wantedVersion) restartAsWanted(node, 'process', world);
+    for (const node of nodes)
+      if (node.version !== node.wantedVersion) restartAsWanted(node, { loss: 'process' }, world);
   },
 };
 
@@ -291,13 +289,13 @@ export function findUnknownVersion(targets: readonly Target[], version: string, 
   return undefined;
 }
 
-function restartAsWanted(node: SimNode, loss: CrashLoss, world: World): void {
+function restartAsWanted(node: SimNode, crash: WithLoss, world: World): void {
   // A role may have been resolved to a node without this version.
   if (!node.setVersion(node.wantedVersion)) {
     world.results.tally.sometimes('fault/restart-as-found-no-version');
     return;
   }
-  beginOutage(node, loss, world);
+  beginOutage(node, crash, world);
   endOutage(node, world);
 }
 

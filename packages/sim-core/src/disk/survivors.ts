@@ -1,0 +1,98 @@
+/**
+ * Decides what a power loss does to each unsynced change, on a simulated disk or in a Linux program's files.
+ * `docs/reference/disk-contract.md` has the sources of these rules.
+ *
+ * Everything except file data goes through a journal, so it survives in order: directory entries, truncations, log
+ * records and cells. File data can survive in any order, one sector at a time.
+ */
+import type { RandomStream } from '../random/stream.ts';
+
+/** What a power loss can leave of a node's unsynced writes. The simplest come first, which is the order for shrinking. */
+export const SURVIVORS = ['nothing', 'everything', 'prefix', 'metadata', 'subset'] as const;
+
+/**
+ * Which unsynced writes survive a power loss.
+ *
+ * - `nothing` or `everything`.
+ * - `prefix`: the oldest writes, and maybe the first sectors of the next one.
+ * - `metadata`: names, truncations, log records and cells, but no file data. A file that grew may end in zeros.
+ * - `subset`: any sectors of file data, and the oldest of the other changes.
+ */
+export type Survivors = (typeof SURVIVORS)[number];
+
+const IN_WORDS: Readonly<Record<Exclude<Survivors, 'nothing'>, string>> = {
+  everything: 'all unsynced writes survive',
+  prefix: 'only the oldest unsynced writes survive',
+  metadata: 'unsynced file names and lengths can survive, but no file data',
+  subset: 'only some of the unsynced sectors survive',
+};
+
+/** Returns a clause to append to a sentence about a power loss, such as `; all unsynced writes survive`, or ''. */
+export function describeSurvivors({ survives = 'nothing' }: { readonly survives?: Survivors }): string {
+  return survives === 'nothing' ? '' : `; ${IN_WORDS[survives]}`;
+}
+
+// What can happen to one change. `enum survival` in the supervisor's `protocol.h` has the same numbers.
+export const LOST = 0;
+export const KEPT = 1;
+/** Each sector of a file write is kept or lost. */
+export const TORN = 2;
+/** Only the first sectors of a file write are kept. */
+export const CUT = 3;
+/** A file write is lost, but the file keeps the length that the write gave it. */
+export const ONLY_LENGTH = 4;
+
+export type Survival = typeof LOST | typeof KEPT | typeof TORN | typeof CUT | typeof ONLY_LENGTH;
+
+/** An unsynced change to a simulated or a real file. */
+export interface Change {
+  /** A `removal` empties a file, or removes records from a log. All remaining metadata counts as `other`. */
+  readonly type: 'file-data' | 'record' | 'removal' | 'other';
+  /** Any value that identifies the file or log. */
+  readonly file: unknown;
+  /** Whether later changes can only survive if this one and all earlier ones do. */
+  readonly isBarrier?: boolean;
+}
+
+/** Randomly decides what happens to each change. `changes` must not be empty, and starts with the oldest. */
+export function drawSurvivals(changes: readonly Change[], survives: Survivors, stream: RandomStream): Survival[] {
+  if (survives === 'nothing') return changes.map(() => LOST);
+  if (survives === 'everything') return changes.map(() => KEPT);
+  if (survives === 'prefix') return drawPrefix(changes, stream);
+  const { start, end } = drawBatch(changes, stream);
+  const drawInBatch = survives === 'metadata' ? drawMetadata : drawSubset;
+  const inBatch = drawInBatch(changes.slice(start, end), stream);
+  return changes.map((_, position) => (position < start ? KEPT : (inBatch[position - start] ?? LOST)));
+}
+
+function drawPrefix(changes: readonly Change[], stream: RandomStream): Survival[] {
+  const keptCount = stream.int(0, changes.length - 1);
+  return changes.map(({ type }, position) => {
+    if (position < keptCount) return KEPT;
+    return position === keptCount && type === 'file-data' ? CUT : LOST;
+  });
+}
+
+/** Picks the changes that the disk was working on when the power failed: those between two barriers. */
+function drawBatch(changes: readonly Change[], stream: RandomStream): { start: number; end: number } {
+  const starts = [...changes.keys()].filter((position) => position === 0 || changes[position - 1]!.isBarrier === true);
+  const batch = stream.int(0, starts.length - 1);
+  return { start: starts[batch]!, end: starts[batch + 1] ?? changes.length };
+}
+
+function drawMetadata(changes: readonly Change[], stream: RandomStream): Survival[] {
+  const ofData = stream.pick<Survival>([LOST, ONLY_LENGTH]);
+  return changes.map(({ type }) => (type === 'file-data' ? ofData : KEPT));
+}
+
+function drawSubset(changes: readonly Change[], stream: RandomStream): Survival[] {
+  const journalEnd = stream.int(0, changes.length);
+  // Data that was written after a file was emptied goes to new blocks, so it can't appear among the old data.
+  const unemptiedFiles = new Set<unknown>();
+  return changes.map(({ type, file }, position) => {
+    if (type === 'file-data') return unemptiedFiles.has(file) ? LOST : stream.pick<Survival>([LOST, KEPT, TORN]);
+    if (position < journalEnd) return KEPT;
+    if (type === 'removal') unemptiedFiles.add(file);
+    return LOST;
+  });
+}
