@@ -2,6 +2,7 @@
 import type { BarkfsOptions, FileOperation } from '@barksim/barkfs-nodes/barkfs';
 import { formatMicros, observer, SECOND, type Check, type Micros } from '@barksim/authoring';
 import type { OperationRecord, WorldView } from '@barksim/authoring/protocols';
+import { mayHaveHealed } from './properties/models/excuses.ts';
 import { isNamespaceError } from './properties/models/namespace-model.ts';
 import { faultsExplainDataLoss } from './properties/models/unavailable-chunks.ts';
 import { SUCCESS_AFTER_FAULTS } from './properties/property-names.ts';
@@ -49,8 +50,9 @@ function isUnexplainedFailure(
 ): boolean {
   if (outcome === 'ok' || isNamespaceError(result)) return false;
   // The master needs a while to learn that a full disk has space again, or that a restart has repaired a lost block.
-  const reportMicros = options.serverTimeoutMicros + 3 * options.heartbeatMicros;
-  if (invokedAtMicros < sinceMicros + (result === 'ENOSPC' || result === 'EIO' ? reportMicros : 0)) return false;
+  const knownAtMicros = sinceMicros + options.serverTimeoutMicros + 3 * options.heartbeatMicros;
+  if (invokedAtMicros < (result === 'ENOSPC' ? knownAtMicros : sinceMicros)) return false;
+  if (result === 'EIO' && view.nowMicros < knownAtMicros && mayHaveHealed(view, options)) return false;
   // The server may be lost permanently.
   if (operation.f === 'verify') return view.isUp(operation.server);
   return !DATA_OPERATIONS.includes((operation as FileOperation).f) || !faultsExplainDataLoss(view, options);

@@ -122,6 +122,16 @@ describe.each<BarkfsOptions['consistency']>(['paper', 'strict'])('with %s reads'
     expect(results(operations).slice(-2)).toMatchObject([{ data: 'bbbb' }, { data: DATA }]);
   });
 
+  it('a lost block is blamed on the disks, even if only one server adopts two fences in a row', () => {
+    const faults: Fault[] = [
+      { kind: 'partition', groups: [[0], [2, 3]], at: 2_200 * MILLISECOND, until: 4_500 * MILLISECOND },
+      // These servers can register again, but can't save a new version.
+      { kind: 'stalled-disk', nodes: [2, 3], at: 4_400 * MILLISECOND },
+    ];
+    const steps = [...SERVERS.map(verify), waitUntil(4 * SECOND), read(2 * BLOCK_BYTES, 4)];
+    expect(run([[0, 1], [0], [0]], steps, faults).at(-1)!.result).toMatchObject({ data: 'cccc' });
+  });
+
   it('a client reads a repaired block, even if its cached location says that the block is lost', () => {
     const restart: Fault = { kind: 'restart', nodes: [3], at: 3_050 * MILLISECOND };
     const steps = [

@@ -21,10 +21,11 @@ export const correctFileClientRules = {
 
   /**
    * Whether an operation may use a cached chunk location. In strict mode, the client must not have requested the
-   * location before the operation began.
+   * location before the operation began. The same goes for a location with lost blocks, which may have come back.
    */
   mayUseLocation(cached: CachedChunk, operation: ActiveOperation, options: BarkfsOptions): boolean {
-    return options.consistency === 'paper' || cached.call >= operation.firstCall;
+    const mayBeOlder = options.consistency === 'paper' && cached.lostBlocks.length === 0;
+    return mayBeOlder || cached.call >= operation.firstCall;
   },
 
   /** Splits an operation into one piece per chunk (GFS §3.1). */

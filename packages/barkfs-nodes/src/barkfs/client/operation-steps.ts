@@ -109,9 +109,7 @@ function advancePiece(context: ClientContext, active: ActiveOperation): void {
   const isFresh =
     cached !== undefined &&
     rules.cacheIsFresh(cached, host.clock.monotonic(), state.options) &&
-    rules.mayUseLocation(cached, active, state.options) &&
-    // A block that was lost before this operation began may have been repaired since.
-    (cached.lostBlocks.length === 0 || cached.call >= active.firstCall);
+    rules.mayUseLocation(cached, active, state.options);
   if (cached === undefined || !isFresh || (!reads && cached.primary === NO_SERVER)) {
     locateChunk(context, active, piece);
   } else if (isOtherFile(active, cached.fileId)) {

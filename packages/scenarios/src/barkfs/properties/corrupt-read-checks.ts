@@ -6,7 +6,7 @@ import { corruptOnAll, isCorrupt, readableChunk, type FileOperation } from '@bar
 import { formatMicros, SECOND } from '@barksim/authoring';
 import type { OperationRecord } from '@barksim/authoring/protocols';
 import { hasTimedOut } from './error-checks.ts';
-import { mayHaveCorruptReplicas, mayHideBlocks } from './models/excuses.ts';
+import { mayHaveHealed, mayHideBlocks } from './models/excuses.ts';
 import { possibleFiles } from './models/file-names.ts';
 import { inspectReplicas } from './models/lost-blocks.ts';
 import type { ObserverContext } from './observer-context.ts';
@@ -31,7 +31,7 @@ export function checkUnsuccessfulRead(context: ObserverContext, record: Operatio
   const read = `a read of ${operation.length} bytes from ${operation.path} at offset ${operation.offset}`;
   const end = outcome === 'open' ? 'is still waiting' : `got ${result}`;
   const seen = `${view.nameOf(client)} ${end} after ${formatMicros(view.nowMicros - invokedAtMicros)}`;
-  const isWrong = isLate ? condition === 'scattered' : condition !== 'lost' && !mayHaveHealed(context);
+  const isWrong = isLate ? condition === 'scattered' : condition !== 'lost' && !mayHaveHealed(view, options);
   if (isWrong && condition !== 'unknown') {
     const expected = `${read} succeeds, because each of its blocks is intact on some replica`;
     report.violation(INTACT_BLOCKS_READ, expected, seen, [client]);
@@ -39,11 +39,6 @@ export function checkUnsuccessfulRead(context: ObserverContext, record: Operatio
     const expected = `${read} fails within ${formatMicros(BOUND_MICROS)}, because a block is corrupt on all replicas`;
     report.violation(LOST_READS_FAIL, expected, seen, [client]);
   }
-}
-
-/** Whether a server may have repaired a block it reported as corrupt, by replaying its log after a restart. */
-function mayHaveHealed({ view, options }: ObserverContext): boolean {
-  return options.chunkServers.some((server) => view.bootCountOf(server) > 1 && mayHaveCorruptReplicas(view, server));
 }
 
 /** Determines how corrupt a read's data is. Replicas on servers that are down count too, since they may come back. */

@@ -12,7 +12,7 @@ import type { NodeId } from '@barksim/authoring';
 import { DURABILITY, REDUNDANCY, REPLICAS_EQUAL } from './property-names.ts';
 import type { ChunkLedger, LedgerMutation } from './models/chunk-ledger.ts';
 import { evidenceOf, findLostMutation, findMissingByte, mayShow } from './models/chunk-ledger.ts';
-import { promisedCopies, requiredCopies } from './models/excuses.ts';
+import { mayHaveHealed, promisedCopies, requiredCopies } from './models/excuses.ts';
 import { hasAllBlocks } from './models/lost-blocks.ts';
 import type { ObserverContext } from './observer-context.ts';
 import { chunkOf, serverStateOf } from './observer-context.ts';
@@ -69,8 +69,12 @@ export function checkFenceKeepsReplicas(
 ): void {
   const least = promisedCopies(options, chunk);
   if (chunk.isLeased || chunk.settledVersion < chunk.version || servers.length >= least) return;
-  // While the current replicas lack a block, older ones with the same contents stay usable (see `usableReplicas`).
-  if (requiredCopies(view, options, chunk) <= 0 && !hasAllBlocks(view, options, chunk, servers)) return;
+  // If faults hit every guaranteed replica and destroyed a block, the master has no good replica to keep.
+  if (
+    requiredCopies(view, options, chunk) <= 0 &&
+    (mayHaveHealed(view, options) || !hasAllBlocks(view, options, chunk))
+  )
+    return;
   const names = servers.map((server) => view.nameOf(server)).join(', ');
   report.violation(
     REDUNDANCY,
@@ -188,8 +192,8 @@ function findUnusableByte(ledger: ChunkLedger, current: readonly ReplicaWithData
 /**
  * Whether disk faults destroyed every replica, which replication can't protect against.
  *
- * If fewer than `minReplicas` servers have adopted the current version, it's also enough that `minReplicas` replicas
- * were damaged. The other, older replicas may have been legitimately deleted after they were cloned.
+ * If fewer than `minReplicas` servers have adopted the current version, damage to `minReplicas` replicas is enough. The
+ * other, older replicas may have been legitimately deleted after they were cloned.
  */
 function isLostToFaults(context: ObserverContext, { members, damaged }: ChunkLedger, chunk: ChunkMetadata): boolean {
   if (requiredCopies(context.view, context.options, chunk) > 0) return false;

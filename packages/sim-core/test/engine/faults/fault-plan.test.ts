@@ -146,18 +146,17 @@ describe('removing one fault', () => {
   });
 });
 
-describe('ending a fault early', () => {
-  it.each([
-    ['after it started', 1_050],
-    ['just before it starts', 999],
-  ])('works %s', (_when, nowMicros) => {
-    const world = worldOf();
-    const position = world.faults.add({ kind: 'crash', nodes: [0], at: 1_000, until: 9_000 } as Fault);
-    world.runUntil(nowMicros);
-    world.faults.endEarly(position, 2_000);
-    world.runUntil(1_500);
-    expect(world.view.isUp(0)).toBe(false);
-    world.runUntil(2_500);
-    expect(world.view.isUp(0)).toBe(true);
-  });
+it.each([
+  ['has started', 1],
+  ['is about to start in the same microsecond', 0],
+])('a fault that %s can be ended early', (_when, waitMicros) => {
+  const world = worldOf();
+  world.runUntil(1_000);
+  const position = world.faults.add({ kind: 'crash', nodes: [0], at: world.nowMicros, until: 9_000 } as Fault);
+  if (waitMicros > 0) world.runUntil(world.nowMicros + waitMicros);
+  world.faults.endEarly(position, 2_000);
+  world.runUntil(1_500);
+  expect(world.view.isUp(0)).toBe(false);
+  world.runUntil(2_500);
+  expect(world.view.isUp(0)).toBe(true);
 });

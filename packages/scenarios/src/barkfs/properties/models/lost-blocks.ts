@@ -40,14 +40,9 @@ export function inspectReplicas(
   });
 }
 
-/** Whether every block of the chunk is intact on one of `servers` that is running. */
-export function hasAllBlocks(
-  view: WorldView,
-  options: BarkfsOptions,
-  chunk: ChunkMetadata,
-  servers: readonly NodeId[] = options.chunkServers,
-): boolean {
-  const up = servers.filter((server) => view.isUp(server));
+/** Whether every block of the chunk is intact on some running server. */
+export function hasAllBlocks(view: WorldView, options: BarkfsOptions, chunk: ChunkMetadata): boolean {
+  const up = options.chunkServers.filter((server) => view.isUp(server));
   const replicas = inspectReplicas(view, options, chunk, up);
   return replicas.length > 0 && corruptOnAll(replicas).length === 0;
 }
