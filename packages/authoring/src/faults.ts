@@ -7,7 +7,6 @@ import type {
   Plan,
   RandomStreams,
   Simplification,
-  Survivors,
 } from '@barksim/sim-core';
 import type { Duration } from './duration.ts';
 import type { Role } from './node-view.ts';
@@ -37,6 +36,11 @@ export interface FaultOptions<Name extends string = string, Views = any, Setting
   readonly on?: readonly Name[];
   /** The most damage that the system is designed to survive. */
   readonly atMost?: FaultLimits;
+  /**
+   * Declares that the file system saves writes in the order in which they were made. Random power losses then only keep
+   * the oldest unsynced writes, instead of any of them. Default: false.
+   */
+  readonly orderedWrites?: boolean;
   /** The protocol's timeouts, which are used to choose fault durations. Default: measured in a run without faults. */
   readonly timeouts?: readonly Duration[];
   /** The time by which all faults have ended, or null if they never end. Default: 60% of the way through the run. */
@@ -70,11 +74,6 @@ export interface FaultLimits {
    * second after its fault ends, which gives it time to recover. Default: no limit.
    */
   readonly impaired?: number;
-  /**
-   * The harshest thing that a random power loss may do to unsynced writes, in the order `nothing`, `everything`,
-   * `prefix`, `metadata` and `subset`. Use `prefix` if your file system keeps writes in order. Default: `subset`.
-   */
-  readonly survives?: Survivors;
 }
 
 /** Normalizes the `faults` option to its object form. */

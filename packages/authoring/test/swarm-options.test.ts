@@ -368,19 +368,19 @@ describe('a random power loss', () => {
     },
   });
 
-  function survivorsOf(node: typeof idle, atMost = {}): Set<unknown> {
-    const faults = { kinds: ['crash'], atMost } as const;
+  function survivorsOf(node: typeof idle, orderedWrites = false): Set<unknown> {
+    const faults = { kinds: ['crash'], orderedWrites } as const;
     const scenario = defineScenario({ name: 'survivors', nodes: { node }, duration: '1s', faults });
     const crashes = seeds(40).flatMap((seed) => runSeed(scenario, seed).faultsFired);
     return new Set(crashes.map((fault) => ('survives' in fault ? fault.survives : 'nothing')));
   }
 
-  it('can leave any survivors', () => {
+  it('picks any of the outcomes for unsynced writes', () => {
     expect(survivorsOf(writer)).toEqual(new Set(SURVIVORS));
   });
 
   it('keeps writes in order if the scenario says that its file system does', () => {
-    expect(survivorsOf(writer, { survives: 'prefix' })).toEqual(new Set(['nothing', 'everything', 'prefix']));
+    expect(survivorsOf(writer, true)).toEqual(new Set(['nothing', 'everything', 'prefix']));
   });
 
   it("doesn't name survivors for a node that never uses its disk", () => {

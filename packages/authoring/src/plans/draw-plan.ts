@@ -120,11 +120,12 @@ function drawKinds(
 function survivorOptionsOf(definition: Definition, plan: Plan, { groups, servers }: FaultTargets): SurvivorOptions {
   const { readyMadeGroups, nodeKinds } = definition.clusterFor(plan);
   const nodesOf = (names: readonly string[]): NodeId[] => names.flatMap((name) => groups[name] ?? []);
+  const blackBoxes = [...nodeKinds.keys()].filter((node) => nodeKinds[node]!.isBlackBox === true);
   return {
-    harshest: definition.faultOptions.atMost?.survives ?? 'subset',
-    writers: nodesOf(definition.profile.diskUsers),
-    // The user's own Linux programs count as ready-made too.
-    spared: nodesOf(readyMadeGroups).filter((node) => nodeKinds[node]!.isBlackBox !== true),
+    hasOrderedWrites: definition.faults.hasOrderedWrites,
+    writers: [...nodesOf(definition.profile.diskUsers), ...blackBoxes],
+    // `readyMadeGroups` includes the user's own Linux programs.
+    spared: nodesOf(readyMadeGroups).filter((node) => !blackBoxes.includes(node)),
     servers,
     fixed: plan.faults,
   };

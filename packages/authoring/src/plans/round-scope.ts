@@ -42,8 +42,9 @@ export function roundScopeOf(definition: Definition, plan: Plan): RoundScope | u
 export function allowsBranches(definition: Definition): boolean {
   const { draw, atMost, budget } = definition.faultOptions;
   if (draw === undefined) return true;
-  const hasLimits = (atMost?.damaged ?? atMost?.impaired ?? budget) !== undefined;
-  return hasLimits && sampleOf(definition).every(({ requiresFaults }) => requiresFaults !== true);
+  return (
+    (atMost ?? budget) !== undefined && sampleOf(definition).every(({ requiresFaults }) => requiresFaults !== true)
+  );
 }
 
 function limitsOfKinds(definition: Definition, plan: Plan, endMicros: number): Limits {

@@ -1,7 +1,6 @@
 /** Picks what each of a run's random power losses leaves of the unsynced writes. */
 import {
   findFaultDefinition,
-  SURVIVORS,
   type Fault,
   type FaultKind,
   type NodeId,
@@ -13,17 +12,9 @@ import {
   type TriggeredFault,
 } from '@barksim/sim-core';
 
-/** `nothing` is the most likely, because it exposes every missing sync. */
-const WEIGHTED: readonly Survivors[] = [
-  'nothing',
-  'nothing',
-  'nothing',
-  'everything',
-  'prefix',
-  'metadata',
-  'subset',
-  'subset',
-];
+/** The choices are listed as often as they are likely. `nothing` leads, because it exposes every missing sync. */
+const IN_ORDER: readonly Survivors[] = ['nothing', 'nothing', 'nothing', 'everything', 'prefix'];
+const IN_ANY_ORDER: readonly Survivors[] = [...IN_ORDER, 'metadata', 'subset', 'subset'];
 
 /** Faults that decide for themselves which unsynced writes survive. */
 const OWN_SURVIVORS: readonly FaultKind[] = ['partial-sync', 'torn-write', 'reordered-writes'];
@@ -35,9 +26,8 @@ interface RunFaults {
 }
 
 export interface SurvivorOptions {
-  /** The last choice in `SURVIVORS` that the scenario's file system allows. */
-  readonly harshest: Survivors;
-  /** The nodes that write to their disks. */
+  readonly hasOrderedWrites: boolean;
+  /** The nodes that may write to their disks. */
   readonly writers: readonly NodeId[];
   /** Off-the-shelf servers. Their recovery isn't under test, so they always lose all unsynced writes. */
   readonly spared: readonly NodeId[];
@@ -48,9 +38,9 @@ export interface SurvivorOptions {
 }
 
 export function withSurvivors(random: RandomStream, run: RunFaults, options: SurvivorOptions): RunFaults {
-  const { harshest, writers, spared, servers, fixed } = options;
+  const { hasOrderedWrites, writers, spared, servers, fixed } = options;
   if ([...fixed, ...run.faults].some(({ kind }) => OWN_SURVIVORS.includes(kind))) return run;
-  const choices = WEIGHTED.filter((choice) => SURVIVORS.indexOf(choice) <= SURVIVORS.indexOf(harshest));
+  const choices = hasOrderedWrites ? IN_ORDER : IN_ANY_ORDER;
   const drawFor = (victims: readonly Target[]): { survives?: Survivors } => {
     const nodes = victims.flatMap((victim) => (typeof victim === 'number' ? victim : servers));
     if (!nodes.some((node) => writers.includes(node)) || nodes.some((node) => spared.includes(node))) return {};

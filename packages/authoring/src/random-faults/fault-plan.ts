@@ -58,6 +58,8 @@ export class FaultPlan {
   readonly fixed: readonly Fault[];
   /** Whether the scenario uses the default fault kinds. */
   readonly isDefault: boolean;
+  /** Whether the scenario's file system keeps writes in order. */
+  readonly hasOrderedWrites: boolean;
   /** The kinds to draw. Undefined means all kinds. */
   readonly #named: readonly FaultKind[] | undefined;
   readonly #except: readonly FaultKind[];
@@ -86,6 +88,8 @@ export class FaultPlan {
       throw new ContractError(`'${both}' is in both \`faults.kinds\` and \`faults.except\`: remove it from one`);
     if (!this.isDrawn && except.length > 0) throw needsKinds('faults.except');
     if (!this.isDrawn && timeouts !== undefined) throw needsKinds('faults.timeouts');
+    this.hasOrderedWrites = options.orderedWrites ?? false;
+    if (!this.isDrawn && this.hasOrderedWrites) throw needsKinds('faults.orderedWrites');
     this.fixed = listed?.filter((kind) => typeof kind === 'object') ?? [];
     this.#limits = atMost;
     this.on = on;
@@ -159,6 +163,7 @@ export class FaultPlan {
    * kind that isn't listed in `except`.
    */
   allowsInKit(kind: FaultKind): boolean {
+    if (kind === 'reordered-writes' && this.hasOrderedWrites) return false;
     return !this.#except.includes(kind) && (this.isDefault || (this.#named?.includes(kind) ?? true));
   }
 

@@ -73,8 +73,10 @@ function checksumOf(text: string): number {
 /** Stores a chunk as a plain file. The disk can corrupt it without reporting an error. */
 function writeChunk(node: Node, name: string, { text, checksum }: Chunk): void {
   const file = node.disk.file(name);
-  file.truncate(0);
-  file.write(0, new TextEncoder().encode(`${checksum} ${text}`));
+  const bytes = new TextEncoder().encode(`${checksum} ${text}`);
+  // Don't empty the file first. If the request is a retry, a crash could then erase a chunk that we've confirmed.
+  file.write(0, bytes);
+  file.truncate(bytes.length);
 }
 
 function readChunk(node: Node, name: string): Chunk | undefined {

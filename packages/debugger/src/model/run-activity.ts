@@ -75,7 +75,7 @@ export interface RunExit extends EventMoment, OwnExit {
 
 export interface RunCrash extends EventMoment {
   readonly node: string;
-  /** The kind of crash. A power loss also discards unsynced writes. */
+  /** The kind of crash. A power loss can also discard unsynced writes. */
   readonly loss: 'process' | 'power';
   readonly files: readonly CrashedFile[];
 }

@@ -64,7 +64,7 @@ function targetedFaultsFor(plan: Plan, plans: readonly Plan[]): TargetedFault[] 
     if (clusterOf(drawn) !== clusterOf(plan)) continue;
     for (const fault of drawn.faults) {
       if (fault.kind !== 'call-fault' || fault.call === undefined || fault.follows !== undefined) continue;
-      const key = JSON.stringify([fault.nodes, fault.call, fault.action, fault.code]);
+      const key = JSON.stringify([fault.nodes, fault.call, fault.action, fault.code, fault.survives]);
       if (fault.at < (earliest.get(key)?.fault.at ?? Infinity)) earliest.set(key, { fault, drawn });
     }
   }

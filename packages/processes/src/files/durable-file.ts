@@ -5,9 +5,9 @@ import { WORKING_DIRECTORY } from '../guest/project.ts';
 import { fileOfInode, findFileInode, TABLE_CELL } from './volume-format.ts';
 
 /**
- * Returns the contents that a file written by a process would have after a power loss, or undefined if the file
- * wouldn't exist. Relative paths are resolved against the process's initial working directory. Symbolic links aren't
- * followed.
+ * Returns the contents that a file written by a process would have if all unsynced writes were lost, or undefined if
+ * the file wouldn't exist. Relative paths are resolved against the process's initial working directory. Symbolic links
+ * aren't followed.
  *
  * @example
  * import { durableFile, type NodeView } from 'barksim';

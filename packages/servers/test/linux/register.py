@@ -29,7 +29,7 @@ def serve():
             os.pwrite(file, number, 0)
         if mistake != 'answers-first':
             os.fsync(file)
-        channel.sendto(number + b' ' + os.pread(file, 100, 0), client)
+        channel.sendto(number + b' ' + os.pread(file, 100, 0).strip(b'\0'), client)
         if mistake == 'answers-first' and f == b'write':
             os.fsync(file)
 

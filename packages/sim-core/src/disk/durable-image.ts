@@ -1,4 +1,4 @@
-/** Gives observers access to a disk's durable data, which is what would survive a power loss. */
+/** Gives observers access to a disk's durable data, which is sure to survive a power loss. */
 import type { Payload } from '../values/payload.ts';
 import type { DiskErrorCode } from './disk-error.ts';
 import type { SimCell } from './sim-cell.ts';

@@ -61,7 +61,7 @@ export class ExternalDisk implements ExternalSyncs {
   }
 
   /** Simulates a power loss and returns a summary of the lost changes. */
-  losePower(survives: Survivors): UnsyncedChange[] {
+  losePower(survives: Survivors = 'nothing'): UnsyncedChange[] {
     const changes = this.#files.listUnsynced();
     if (changes.length === 0) return [];
     const conditions = this.#disk.conditions ?? new DiskConditions();
@@ -71,7 +71,7 @@ export class ExternalDisk implements ExternalSyncs {
         ? withJournaledMetadata(changes, drawUnderFaults(changes.map(toChange), conditions, stream))
         : drawSurvivals(changes.map(toChange), survives, stream);
     const count = (outcome: Survival): number => outcomes.filter((each) => each === outcome).length;
-    countEffects({ kept: count(KEPT), torn: count(TORN) }, conditions, this.#owner);
+    if (survives === 'nothing') countEffects({ kept: count(KEPT), torn: count(TORN) }, conditions, this.#owner);
     this.#files.losePower(outcomes, stream.next() >>> 0);
     return summarize(changes, outcomes);
   }
@@ -80,7 +80,7 @@ export class ExternalDisk implements ExternalSyncs {
 function toChange(change: UnsyncedChange): Change {
   if (change.type === 'entry') return { type: 'other', file: undefined };
   if (change.type === 'write') return { type: 'file-data', file: change.name };
-  return { type: change.bytes === 0 ? 'removal' : 'other', file: change.name };
+  return { type: change.bytes === 0 ? 'removal' : 'resize', file: change.name };
 }
 
 /** Mimics a journaling file system, where metadata is never torn and directory changes become durable in order. */

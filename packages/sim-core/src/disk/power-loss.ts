@@ -135,7 +135,7 @@ function writeSectors(write: PendingWrite, cached: ByteImage, outcome: Survival,
 export function countEffects({ kept, torn }: SurvivorCounts, conditions: DiskConditions, owner: DiskOwner): void {
   if (kept > 0 && conditions.keepsPrefix) owner.hadEffect('partial-sync');
   if (kept > 0 && conditions.scatterPpm > 0) owner.hadEffect('reordered-writes');
-  if (torn > 0 && conditions.tears) owner.hadEffect('torn-write');
+  if (torn > 0) owner.hadEffect('torn-write');
 }
 
 /** Tears the oldest write, which is to a log or cell. If the write is atomic, does nothing and returns false. */
@@ -198,8 +198,8 @@ function drawOutcomes(writes: readonly PendingWrite[], conditions: DiskCondition
 function toChange({ kind, file, index, isBarrier }: PendingWrite): Change {
   if (kind === FILE_WRITE) return { type: 'file-data', file, isBarrier };
   if (kind === APPEND || kind === REWRITE) return { type: 'record', file, isBarrier };
-  const isRemoval = REMOVALS.has(kind) || (kind === FILE_TRUNCATE && index === 0);
-  return { type: isRemoval ? 'removal' : 'other', file, isBarrier };
+  if (kind === FILE_TRUNCATE) return { type: index === 0 ? 'removal' : 'resize', file, isBarrier };
+  return { type: REMOVALS.has(kind) ? 'removal' : 'other', file, isBarrier };
 }
 
 /** Ends each log at its first unsynced record that is lost or torn, as the real host does when it recovers. */

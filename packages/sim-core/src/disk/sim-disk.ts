@@ -1,6 +1,6 @@
 /**
- * A node's disk, with a page cache and a durable image. A power loss keeps only the durable image. A killed process
- * leaves both intact. One sync runs at a time and covers all writes made before it started (group commit).
+ * A node's disk, with a page cache and a durable image. A power loss discards the cache. A killed process leaves both
+ * intact. One sync runs at a time and covers all writes made before it started (group commit).
  *
  * The model focuses on which data survives. It leaves out:
  *
@@ -338,7 +338,7 @@ export class SimDisk implements Disk {
     if (mayKeepWrites && this.#pending.length > 0) {
       const conditions = this.conditions ?? new DiskConditions();
       const counts = writeBackPartially(this.#pending, survives, conditions, this.#owner.stream('power-loss'));
-      countEffects(counts, conditions, this.#owner);
+      if (survives === 'nothing') countEffects(counts, conditions, this.#owner);
     }
     this.powerLossCount += 1;
     this.readTimer.clear();

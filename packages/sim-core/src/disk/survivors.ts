@@ -7,7 +7,7 @@
  */
 import type { RandomStream } from '../random/stream.ts';
 
-/** What a power loss can leave of a node's unsynced writes. The simplest come first, which is the order for shrinking. */
+/** What a power loss can leave of a node's unsynced writes, simplest first. Shrinking tries them in this order. */
 export const SURVIVORS = ['nothing', 'everything', 'prefix', 'metadata', 'subset'] as const;
 
 /**
@@ -23,8 +23,8 @@ export type Survivors = (typeof SURVIVORS)[number];
 const IN_WORDS: Readonly<Record<Exclude<Survivors, 'nothing'>, string>> = {
   everything: 'all unsynced writes survive',
   prefix: 'only the oldest unsynced writes survive',
-  metadata: 'unsynced file names and lengths can survive, but no file data',
-  subset: 'only some of the unsynced sectors survive',
+  metadata: 'unsynced changes survive, except for file data',
+  subset: 'only some unsynced writes survive',
 };
 
 /** Returns a clause to append to a sentence about a power loss, such as `; all unsynced writes survive`, or ''. */
@@ -46,8 +46,8 @@ export type Survival = typeof LOST | typeof KEPT | typeof TORN | typeof CUT | ty
 
 /** An unsynced change to a simulated or a real file. */
 export interface Change {
-  /** A `removal` empties a file, or removes records from a log. All remaining metadata counts as `other`. */
-  readonly type: 'file-data' | 'record' | 'removal' | 'other';
+  /** A `removal` empties a file or removes records from a log, and a `resize` sets any other length. */
+  readonly type: 'file-data' | 'record' | 'removal' | 'resize' | 'other';
   /** Any value that identifies the file or log. */
   readonly file: unknown;
   /** Whether later changes can only survive if this one and all earlier ones do. */
@@ -87,12 +87,12 @@ function drawMetadata(changes: readonly Change[], stream: RandomStream): Surviva
 
 function drawSubset(changes: readonly Change[], stream: RandomStream): Survival[] {
   const journalEnd = stream.int(0, changes.length);
-  // Data that was written after a file was emptied goes to new blocks, so it can't appear among the old data.
-  const unemptiedFiles = new Set<unknown>();
+  // Data that was written after a truncation goes to new blocks, so it can't appear among the truncated data.
+  const untruncatedFiles = new Set<unknown>();
   return changes.map(({ type, file }, position) => {
-    if (type === 'file-data') return unemptiedFiles.has(file) ? LOST : stream.pick<Survival>([LOST, KEPT, TORN]);
+    if (type === 'file-data') return untruncatedFiles.has(file) ? LOST : stream.pick<Survival>([LOST, KEPT, TORN]);
     if (position < journalEnd) return KEPT;
-    if (type === 'removal') unemptiedFiles.add(file);
+    if (type === 'removal' || type === 'resize') untruncatedFiles.add(file);
     return LOST;
   });
 }

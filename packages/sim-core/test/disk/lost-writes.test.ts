@@ -2,7 +2,7 @@
 import { expect, it, vi } from 'vitest';
 import { ExternalDisk } from '../../src/disk/external-files.ts';
 import { findLostWrites } from '../../src/disk/lost-writes.ts';
-import { LOST } from '../../src/disk/power-loss.ts';
+import { LOST } from '../../src/disk/survivors.ts';
 import { SeededStreams } from '../../src/random/seeded-streams.ts';
 
 const EMPTY = { logs: [], cells: [], files: [] };

@@ -254,14 +254,14 @@ describe('what survives a power loss', () => {
     expect(outcomes(survives, write, read)).toEqual(expected);
   });
 
-  it("with subset, a file's old data never mixes with data written after it was emptied", () => {
+  it('with subset, data that was written after a truncation never appears among the truncated data', () => {
     const write = (disk: SimDisk): void => {
-      writeSectors(disk, 0, 'oo');
+      writeSectors(disk, 0, 'ooo');
       syncNow(disk);
-      disk.file('data').truncate(0);
-      writeSectors(disk, 0, 'X');
+      disk.file('data').truncate(512);
+      writeSectors(disk, 1, 'X');
     };
-    expect(outcomes('subset', write, readSectors)).toEqual(['', 'X', 'oo']);
+    expect(outcomes('subset', write, readSectors)).toEqual(['o', 'oX', 'ooo']);
   });
 });
 

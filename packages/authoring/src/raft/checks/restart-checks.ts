@@ -43,7 +43,7 @@ export function hasUnreadableTerm(run: WatchedRun, node: number, { term }: RaftV
  */
 export function checkLoss(run: WatchedRun, node: number): void {
   forgive(run, node);
-  if (run.hadDiskFault(node)) return;
+  if (run.hadDiskFault(node) || run.mayHaveTornFile(node)) return;
   run.violation('raft/losses-have-cause', `${run.name(node)} lost data without a disk fault`, [node]);
 }
 

@@ -181,6 +181,12 @@ export class WatchedRun {
     return this.#hadFault(node, (fault) => isLikeDamage(fault) || damagesDisk(fault));
   }
 
+  /** Whether a power loss may have kept part of a file's unsynced data, which the node could mistake for damage. */
+  mayHaveTornFile(node: number): boolean {
+    const isPartial = (survives: unknown): boolean => survives !== 'nothing' && survives !== 'everything';
+    return this.#hadFault(node, (fault) => 'survives' in fault && isPartial(fault.survives));
+  }
+
   /** Whether a fault may have destroyed data that the node was told was durable. Slow. */
   hadSilentDiskFault(node: number): boolean {
     return this.#hadFault(node, (fault) => fault.kind !== 'sync-fails' && damagesDisk(fault));

@@ -109,7 +109,7 @@ describe('a power loss', () => {
   it.each<[Survivors, string[]]>([
     ['prefix', ['[XY]', '[X]', '[o]']],
     ['metadata', ['[o..]', '[o]']],
-  ])('can keep a write in part, if its survivors are: %s', async (survives, expected) => {
+  ])('with %s survivors can keep part of a write', async (survives, expected) => {
     const steps = `write-sync a 0 ${sectors('o')}; write a 0 ${sectors('XYZ')}`;
     expect(await outcomesOf([steps, 'read a'], { ...CRASH, survives } as Fault)).toEqual(expected);
   });

@@ -11,7 +11,7 @@ import { ExitSignal, StopSignal, type ProgramEnd } from '../handlers/exit-signal
 import type { SimNode } from './sim-node.ts';
 import type { World } from '../world.ts';
 
-/** The kind of crash. A `process` crash loses state and timers, and a `power` crash also loses unsynced writes. */
+/** The kind of crash. A `process` crash loses state and timers, and a `power` crash also the page cache. */
 export type CrashLoss = 'process' | 'power';
 
 /** The fields of a fault that cuts a node's power. */
@@ -23,7 +23,7 @@ export interface WithSurvivors {
 /** The fields of a fault that either kills a process or cuts its node's power. */
 export interface WithLoss extends WithSurvivors {
   /**
-   * With `process`, the node loses its memory and timers. With `power` (the default), it also loses unsynced writes.
+   * With `process`, the node loses its memory and timers. With `power` (the default), it can also lose unsynced writes.
    */
   readonly loss?: CrashLoss;
 }
@@ -34,7 +34,7 @@ const SUCCESSOR_MICROS: Micros = 50 * MILLISECOND;
 /** A crash-looping process backs off: its restart delay is the time since the faults ended, divided by this. */
 const BACKOFF_DIVISOR = 4;
 
-/** Begins an outage in which the node loses power. Unsynced writes are lost even if the process was already dead. */
+/** Begins an outage in which the node loses power. That affects unsynced writes even if the process is dead. */
 export function losePower(node: SimNode, { survives = 'nothing' }: WithSurvivors, world: World): void {
   const endRecord = node.hasPower ? world.activity?.beginCrash(node, 'power') : undefined;
   // For processes, the crash record already lists the affected files.

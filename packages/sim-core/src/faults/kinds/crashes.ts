@@ -22,7 +22,7 @@ const LOSS_FIELDS: readonly FaultField[] = [
     'loss',
     ['process', 'power'],
     'power',
-    'whether only the process dies, or the machine loses power, which also discards unsynced writes',
+    'whether only the process dies, or the machine loses power, which can also discard unsynced writes',
   ),
   SURVIVES_FIELD,
 ];
