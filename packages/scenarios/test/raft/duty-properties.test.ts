@@ -315,6 +315,8 @@ it(`${names.ACKNOWLEDGED_NOT_REFUSED}: a follower rejects entries after losing o
     [refusal, [names.ACKNOWLEDGED_NOT_REFUSED]],
     [{ ...refusal, prevLogIndex: 2, conflictIndex: 2 }, []],
     [{ ...refusal, conflictTerm: 1 }, []],
+    // The log is long enough, so the request must have been from an earlier term.
+    [{ ...refusal, prevLogIndex: 0 }, []],
     [{ ...refusal, term: 2 }, []],
     [{ type: 'entries-lost', term: 1, lastLogIndex: 0, memberSession: 0 }, []],
   ] as const) {

@@ -12,7 +12,9 @@ import type { RaftEvent } from '../observed/raft-event.ts';
 export function checkRejection({ node, before, view, report }: RaftEvent, leader: NodeId, reply: AppendReply): void {
   const { term, prevLogIndex, conflictTerm, conflictIndex } = reply;
   const { acknowledgedTerm, acknowledgedIndex } = before;
-  if (term !== acknowledgedTerm || conflictTerm !== 0 || conflictIndex > acknowledgedIndex) return;
+  // A follower also rejects requests from an earlier term, even if it has the entries that they follow.
+  const isLogTooShort = conflictTerm === 0 && conflictIndex <= prevLogIndex;
+  if (term !== acknowledgedTerm || !isLogTooShort || conflictIndex > acknowledgedIndex) return;
   const { role, currentTerm }: RaftState = view.stateOf(leader);
   if (role !== 'leader' || currentTerm !== term) return;
   // The rejection is outdated, because the follower has since received the entries.
