@@ -90,6 +90,21 @@ describe('a trigger', () => {
     expect(checksOf({ when: 'grows:itmes', isOptional: true })).toEqual({});
   });
 
+  it('stops after 2,000 faults if it is optional, because its fault may keep firing it', () => {
+    const announcer = program({
+      start(node: Node<{ type: 'one' }>) {
+        node.after('100us', 'announce');
+        return {};
+      },
+      on: { one() {} },
+      timers: { announce: (_state, node) => node.sendToPeers({ type: 'one' }) },
+    });
+    const trigger = { when: 'sends:one', nodes: [0], fault: { kind: 'restart', nodes: ['it'] }, isOptional: true };
+    const draw = () => ({ settings: null, faults: [], triggers: [trigger as Trigger] });
+    const scenario = defineScenario({ name: 'loop', nodes: { n: [2, announcer] }, duration: '2s', faults: { draw } });
+    expect(runSeed(scenario, '0').faultsFired).toHaveLength(2_000);
+  });
+
   it("respects the scenario's limits", () => {
     const crash: Partial<Trigger> = { nodes: [0, 1, 2], fault: { kind: 'crash', nodes: ['it'] } };
     expect(faultsOf([crash]).length).toBeGreaterThan(1);

@@ -29,6 +29,11 @@ interface Watch {
 const STEP_MICROS = 1;
 /** How long delayed messages may stay in flight after faults end, as a fraction of the time spent under faults. */
 const MAX_OVERHANG = 1 / 8;
+/**
+ * How many faults a run's optional triggers may start. A fault can cause the event that triggered it, such as a message
+ * that a node sends when it boots, and would then repeat thousands of times per second.
+ */
+const MAX_OPTIONAL_FAULTS = 2_000;
 
 export class TriggerController {
   readonly #world: World;
@@ -44,6 +49,7 @@ export class TriggerController {
   /** The triggered delay faults, each with the node that fired its trigger. */
   #delays: { readonly node: NodeId; readonly until: Micros; readonly extraMicros: Micros }[] = [];
   #lastStartMicros: Micros = 0;
+  #optionalFaultCount = 0;
 
   /** Throws ContractError if a trigger is invalid. */
   constructor(world: World, triggers: readonly AnyTrigger[], spec: WorldSpec, kinds: FaultEffects) {
@@ -146,16 +152,18 @@ export class TriggerController {
 
   #fire(trigger: AnyTrigger, node: NodeId, random: RandomStream): void {
     const { faults, nowMicros } = this.#world;
-    const { lastsMicros = Infinity, delayMicros = 0, endsOthers = false } = trigger;
+    const { lastsMicros = Infinity, delayMicros = 0, endsOthers = false, isOptional = false } = trigger;
     const at = nowMicros + delayMicros + 2 * STEP_MICROS;
     if (at >= this.#endMicros || faults.core !== null) return;
+    if (isOptional && this.#optionalFaultCount === MAX_OPTIONAL_FAULTS) return;
     if (endsOthers) for (const position of this.#added.splice(0)) faults.endEarly(position, at - STEP_MICROS);
     const until = Math.min(at + lastsMicros, this.#endMicros);
     if (!this.#admitDelay(trigger, node, at, until)) return;
     const hasEnd = until < Infinity && this.#kinds.get(trigger.fault.kind)!.isMomentary !== true;
     this.#added.push(faults.add({ ...this.#resolveTargets(trigger, node, random), at, ...(hasEnd && { until }) }));
     this.#lastStartMicros = at;
-    if (trigger.isOptional !== true) this.#world.results.tally.countCheck(TRIGGER_CHECK + trigger.when);
+    if (isOptional) this.#optionalFaultCount += 1;
+    else this.#world.results.tally.countCheck(TRIGGER_CHECK + trigger.when);
     this.#world.results.tally.sometimes(`trigger/${trigger.when}`);
   }
 

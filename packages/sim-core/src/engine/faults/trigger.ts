@@ -42,7 +42,10 @@ export interface TriggerOf<F> {
   readonly fromMicros?: Micros;
   /** Whether to end all previously triggered faults before starting this one. Default: false. */
   readonly endsOthers?: boolean;
-  /** Whether a campaign may pass even if the trigger never fires. Default: false. */
+  /**
+   * Whether a campaign may pass even if the trigger never fires. Optional triggers start at most 2,000 faults in a run.
+   * Default: false.
+   */
   readonly isOptional?: boolean;
 }
 
