@@ -11,7 +11,7 @@ export * from './contract/node-kind.ts';
 export type * from './guards/realm.ts';
 export type * from './engine/world-spec.ts';
 export type { DiskOptions } from './disk/sim-disk.ts';
-export { describeSurvivors, SURVIVORS, type Survivors } from './disk/survivors.ts';
+export { describeSurvivors, SURVIVORS, type Survivors } from './values/survivors.ts';
 export type { DurableView } from './disk/durable-image.ts';
 export type * from './trace/trace-line.ts';
 export { IDLE_LIMITS } from './faults/kinds/connections.ts';

@@ -34,7 +34,7 @@ describe('barkfs/swarm', () => {
   });
 });
 
-describe(SUCCESS_AFTER_FAULTS, () => {
+describe('the check for success after faults', () => {
   it('allows a read of a lost chunk to fail, even if the chunk is removed afterward', () => {
     const steps = [
       perform({ f: 'create', path: '/a' }),

@@ -2,12 +2,13 @@
  * Files that a node keeps outside the simulation, such as a real server's data. Their owner tracks unsynced changes,
  * and the engine decides which of those survive a power loss.
  */
+import type { Survivors } from '../values/survivors.ts';
 import type { Micros } from '../values/time.ts';
 import type { UnsyncedChange } from '../trace/facts.ts';
 import { DiskConditions } from './disk-conditions.ts';
 import type { DiskOwner } from './disk-owner.ts';
 import { countEffects, drawUnderFaults } from './power-loss.ts';
-import { CUT, drawSurvivals, KEPT, LOST, TORN, type Change, type Survival, type Survivors } from './survivors.ts';
+import { CUT, drawSurvivals, KEPT, LOST, TORN, type Change, type Survival } from './survivors.ts';
 import { drawLie } from './sync-outcome.ts';
 
 export interface ExternalFiles {

@@ -13,6 +13,7 @@
  * `docs/reference/disk-contract.md` has the sources of these rules.
  */
 import type { RandomStream } from '../random/stream.ts';
+import type { Survivors } from '../values/survivors.ts';
 import { ByteImage } from './byte-image.ts';
 import { SECTOR_BYTES } from './damage.ts';
 import type { DiskConditions } from './disk-conditions.ts';
@@ -33,17 +34,7 @@ import {
 import type { SimCell } from './sim-cell.ts';
 import { applyToImage, SimFile } from './sim-file.ts';
 import { NOT_WRITTEN, type SimLog } from './sim-log.ts';
-import {
-  CUT,
-  drawSurvivals,
-  KEPT,
-  LOST,
-  ONLY_LENGTH,
-  TORN,
-  type Change,
-  type Survival,
-  type Survivors,
-} from './survivors.ts';
+import { CUT, drawSurvivals, KEPT, LOST, ONLY_LENGTH, TORN, type Change, type Survival } from './survivors.ts';
 
 const REMOVALS: ReadonlySet<number> = new Set([TRUNCATE, COMPACT, FILE_REMOVE]);
 

@@ -19,6 +19,7 @@ import { estimateBytes } from '../plain-data/estimate-bytes.ts';
 import { DELAY, type DelayShape } from '../random/delay.ts';
 import type { Stream } from '../random/stream.ts';
 import * as s from '../validation/schema.ts';
+import type { Survivors } from '../values/survivors.ts';
 import { SECOND, WIDEST_SPREAD, type Micros } from '../values/time.ts';
 import { DiskConditions } from './disk-conditions.ts';
 import { bytesOf, DiskGate } from './disk-gate.ts';
@@ -41,7 +42,6 @@ import { ReadTimer } from './read-timer.ts';
 import { SimCell, type CellSave } from './sim-cell.ts';
 import { SimFile, type FileSave } from './sim-file.ts';
 import { SimLog, type LogSave } from './sim-log.ts';
-import type { Survivors } from './survivors.ts';
 import { DONE, drawSyncOutcome, FAILED_AND_REVERTED, LIE, loseWrites, writeBack } from './sync-outcome.ts';
 import { SyncTimer } from './sync-timer.ts';
 

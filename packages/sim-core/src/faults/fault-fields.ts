@@ -1,5 +1,5 @@
 /** Fields shared by many fault kinds, and shorthands for declaring common field types. */
-import { SURVIVORS } from '../disk/survivors.ts';
+import { SURVIVORS } from '../values/survivors.ts';
 import type { FaultField, FaultWindow, FieldType, Target } from '../values/fault-data.ts';
 
 /** A fault that affects a list of nodes for a period of time. */

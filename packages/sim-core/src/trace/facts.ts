@@ -4,7 +4,7 @@
  * Facts are plain JSON. The engine passes along facts of any type, such as those from a database server, but only
  * understands the ones defined here.
  */
-import type { Survivors } from '../disk/survivors.ts';
+import type { Survivors } from '../values/survivors.ts';
 import type { Call, CallAction } from '../values/calls.ts';
 import type { Micros } from '../values/time.ts';
 import type { SourcePlace } from './call-records.ts';

@@ -14,7 +14,7 @@ import type { FaultWindow, Target } from '../../values/fault-data.ts';
 import type { NodeId, Typed } from '../../values/ids.ts';
 import { formatMicros, MILLISECOND, type Micros } from '../../values/time.ts';
 import type { CallFaultFact } from '../../trace/facts.ts';
-import { describeSurvivors } from '../../disk/survivors.ts';
+import { describeSurvivors } from '../../values/survivors.ts';
 import { standsFor } from '../../trace/masked-names.ts';
 import { StopSignal } from '../handlers/exit-signal.ts';
 import { endOutage, losePower, pauseNode, resumeNode, type WithSurvivors } from '../node/node-life.ts';

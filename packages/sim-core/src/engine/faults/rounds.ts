@@ -3,7 +3,7 @@
  * may also hit individual nodes. Rounds need no knowledge of the protocol, unlike faults triggered by events such as
  * elections (docs/reference/faults.md).
  */
-import type { Survivors } from '../../disk/survivors.ts';
+import type { Survivors } from '../../values/survivors.ts';
 import { SeededStreams } from '../../random/seeded-streams.ts';
 import type { RandomStream } from '../../random/stream.ts';
 import type { AnyFault } from '../../values/fault-data.ts';

@@ -3,7 +3,7 @@
  * the last one ends.
  */
 import { findLostWrites } from '../../disk/lost-writes.ts';
-import type { Survivors } from '../../disk/survivors.ts';
+import type { Survivors } from '../../values/survivors.ts';
 import { MILLISECOND, type Micros } from '../../values/time.ts';
 import type { LostWritesFact, ProgramEndFact } from '../../trace/facts.ts';
 import { RESTART } from '../../events/event-kind.ts';
