@@ -17,9 +17,19 @@ const verify = (server: number): ScriptStep => perform({ f: 'verify', server, is
 const report = perform({ f: 'report', subject: 'damaged-files' });
 const durationOf = (record: OperationRecord): number => record.returnedAtMicros - record.invokedAtMicros;
 
+interface Variant {
+  readonly bugId?: string;
+  readonly options?: Partial<BarkfsOptions>;
+}
+
 describe.each<BarkfsOptions['consistency']>(['paper', 'strict'])('with %s reads', (consistency) => {
   /** Corrupts the blocks listed for each server, then runs `steps` and returns their operations. */
-  function run(blocks: number[][], steps: ScriptStep[], faults: Fault[] = [], bugId = ''): readonly OperationRecord[] {
+  function run(
+    blocks: number[][],
+    steps: ScriptStep[],
+    faults: Fault[] = [],
+    { bugId, options }: Variant = {},
+  ): readonly OperationRecord[] {
     const bug = barkfsZoo.find(({ id }) => id === bugId);
     const programs = makeBarkfsPrograms({
       ...bug,
@@ -45,7 +55,7 @@ describe.each<BarkfsOptions['consistency']>(['paper', 'strict'])('with %s reads'
       scripts: [[...store.map(perform), waitUntil(2 * SECOND), ...steps]],
       programs,
       faults: [...rot, ...faults],
-      settings: { chunkServerCount: SERVERS.length, options: { consistency, scrubMicros: 60 * SECOND } },
+      settings: { chunkServerCount: SERVERS.length, options: { consistency, scrubMicros: 60 * SECOND, ...options } },
       durationMicros: 7 * SECOND,
     });
     expect(outcome.report.violations[0]?.property).toBe(bug?.expectedProperties[0]);
@@ -65,7 +75,7 @@ describe.each<BarkfsOptions['consistency']>(['paper', 'strict'])('with %s reads'
   });
 
   it('barkfs/intact-blocks-read is violated if one bad block invalidates its whole replica', () => {
-    const [operation] = run(ONE_COPY_OF_EACH, [read()], [], 'S8');
+    const [operation] = run(ONE_COPY_OF_EACH, [read()], [], { bugId: 'S8' });
     expect(operation?.outcome).not.toBe('ok');
   });
 
@@ -125,11 +135,13 @@ describe.each<BarkfsOptions['consistency']>(['paper', 'strict'])('with %s reads'
   it('a lost block is blamed on the disks, even if only one server adopts two fences in a row', () => {
     const faults: Fault[] = [
       { kind: 'partition', groups: [[0], [2, 3]], at: 2_200 * MILLISECOND, until: 4_500 * MILLISECOND },
-      // These servers can register again, but can't save a new version.
-      { kind: 'stalled-disk', nodes: [2, 3], at: 4_400 * MILLISECOND },
+      // These servers have just enough time to register again, but not to adopt the next version.
+      { kind: 'partition', groups: [[0], [2, 3]], at: 4_530 * MILLISECOND, until: 6 * SECOND },
     ];
     const steps = [...SERVERS.map(verify), waitUntil(4 * SECOND), read(2 * BLOCK_BYTES, 4)];
-    expect(run([[0, 1], [0], [0]], steps, faults).at(-1)!.result).toMatchObject({ data: 'cccc' });
+    // Until a checkpoint, the log has a second copy of every block.
+    const options = { checkpointMicros: 300 * MILLISECOND };
+    expect(run([[0], [0], [0]], steps, faults, { options }).at(-1)!.result).toMatchObject({ data: 'cccc' });
   });
 
   it('a client reads a repaired block, even if its cached location says that the block is lost', () => {
