@@ -52,10 +52,11 @@ function isUnexplainedFailure(
   // The master needs a while to learn that a full disk has space again, or that a restart has repaired a lost block.
   const knownAtMicros = sinceMicros + options.serverTimeoutMicros + 3 * options.heartbeatMicros;
   if (invokedAtMicros < (result === 'ENOSPC' ? knownAtMicros : sinceMicros)) return false;
-  if (result === 'EIO' && view.nowMicros < knownAtMicros && mayHaveHealed(view, options)) return false;
   // The server may be lost permanently.
   if (operation.f === 'verify') return view.isUp(operation.server);
-  return !DATA_OPERATIONS.includes((operation as FileOperation).f) || !faultsExplainDataLoss(view, options);
+  if (!DATA_OPERATIONS.includes((operation as FileOperation).f)) return true;
+  if (result === 'EIO' && view.nowMicros < knownAtMicros && mayHaveHealed(view, options)) return false;
+  return !faultsExplainDataLoss(view, options);
 }
 
 /** The time a new cluster needs to elect a leader and register its chunk servers. */

@@ -12,7 +12,7 @@ import type { NodeId } from '@barksim/authoring';
 import { DURABILITY, REDUNDANCY, REPLICAS_EQUAL } from './property-names.ts';
 import type { ChunkLedger, LedgerMutation } from './models/chunk-ledger.ts';
 import { evidenceOf, findLostMutation, findMissingByte, mayShow } from './models/chunk-ledger.ts';
-import { mayHaveHealed, promisedCopies, requiredCopies } from './models/excuses.ts';
+import { promisedCopies, requiredCopies } from './models/excuses.ts';
 import { hasAllBlocks } from './models/lost-blocks.ts';
 import type { ObserverContext } from './observer-context.ts';
 import { chunkOf, serverStateOf } from './observer-context.ts';
@@ -63,18 +63,18 @@ export function checkAcknowledgedMutation(
  * replicas as a write requires.
  */
 export function checkFenceKeepsReplicas(
-  { view, options, report }: ObserverContext,
+  context: ObserverContext,
   chunk: ChunkMetadata,
   servers: readonly NodeId[],
 ): void {
+  const { view, options, report } = context;
   const least = promisedCopies(options, chunk);
   if (chunk.isLeased || chunk.settledVersion < chunk.version || servers.length >= least) return;
-  // If faults hit every guaranteed replica and destroyed a block, the master has no good replica to keep.
-  if (
-    requiredCopies(view, options, chunk) <= 0 &&
-    (mayHaveHealed(view, options) || !hasAllBlocks(view, options, chunk))
-  )
-    return;
+  // If faults hit every guaranteed replica and destroyed a block, the master has no good replica to keep. It may not know
+  // yet that a restart has repaired the block.
+  const mayLookLost =
+    context.state.ledgers.get(chunk.handle)!.hasReplayedCorrupt || !hasAllBlocks(view, options, chunk);
+  if (requiredCopies(view, options, chunk) <= 0 && mayLookLost) return;
   const names = servers.map((server) => view.nameOf(server)).join(', ');
   report.violation(
     REDUNDANCY,

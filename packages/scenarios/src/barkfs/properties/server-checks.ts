@@ -63,6 +63,7 @@ export function onServerBoot(context: ObserverContext, server: NodeId): void {
   watched.written = new Map();
   watched.owedAcks = new Set();
   watchSession(watched, state);
+  for (const handle of watched.corrupt) ledgerOf(context, handle).hasReplayedCorrupt = true;
   for (const replica of state.replicas.values()) {
     watched.versions.set(replica.handle, replica.version);
     watched.orders.set(replica.handle, mutationOrder(replica.version, replica.serial));

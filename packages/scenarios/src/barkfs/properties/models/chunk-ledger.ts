@@ -47,6 +47,8 @@ export interface ChunkLedger {
   members: NodeId[];
   /** The servers in `members` that later lost their replica to a disk fault. */
   damaged: NodeId[];
+  /** Whether a server restarted after it found its replica corrupt. Replaying its log may have repaired the replica. */
+  hasReplayedCorrupt: boolean;
   /** Whether a primary has appended over an acknowledged record. `acknowledgedData` may then lack that record. */
   hasOverwrittenRecord: boolean;
 }
@@ -61,6 +63,7 @@ export function newLedger(handle: ChunkHandle): ChunkLedger {
     grantedAtMicros: 0,
     members: [],
     damaged: [],
+    hasReplayedCorrupt: false,
     hasOverwrittenRecord: false,
   };
 }
