@@ -311,16 +311,17 @@ it(`${names.ACKNOWLEDGED_NOT_REFUSED}: a follower rejects entries after losing o
     conflictTerm: 0,
     conflictIndex: 1,
   };
-  for (const [message, found] of [
-    [refusal, [names.ACKNOWLEDGED_NOT_REFUSED]],
-    [{ ...refusal, prevLogIndex: 2, conflictIndex: 2 }, []],
-    [{ ...refusal, conflictTerm: 1 }, []],
-    // The log is long enough, so the request must have been from an earlier term.
-    [{ ...refusal, prevLogIndex: 0 }, []],
-    [{ ...refusal, term: 2 }, []],
-    [{ type: 'entries-lost', term: 1, lastLogIndex: 0, memberSession: 0 }, []],
+  const requestOf = (term: number) => ({ type: 'append-entries', term, prevLogIndex: 1, entries: [], leaderCommit: 0 });
+  for (const [requestTerm, message, found] of [
+    [1, refusal, [names.ACKNOWLEDGED_NOT_REFUSED]],
+    [0, refusal, []],
+    [1, { ...refusal, prevLogIndex: 2, conflictIndex: 2 }, []],
+    [1, { ...refusal, conflictTerm: 1 }, []],
+    [2, { ...refusal, term: 2 }, []],
+    [1, { type: 'entries-lost', term: 1, lastLogIndex: 0, memberSession: 0 }, []],
   ] as const) {
     const cluster = committed(noOp(1));
+    cluster.handled = requestOf(requestTerm);
     cluster.disks[1]!.hardState = { currentTerm: 2, votedFor: NOBODY };
     cluster.disks[1]!.entries = [];
     cluster.send(1, 0, message);
@@ -328,6 +329,7 @@ it(`${names.ACKNOWLEDGED_NOT_REFUSED}: a follower rejects entries after losing o
   }
   // The follower decided to reject before it received the entries.
   const late = committed(noOp(1));
+  late.handled = requestOf(1);
   late.send(1, 0, refusal);
   expect(late.properties).toEqual([]);
   // The rejection was delayed until the snapshot was durable.
@@ -335,6 +337,7 @@ it(`${names.ACKNOWLEDGED_NOT_REFUSED}: a follower rejects entries after losing o
   cluster.disks[3]!.hardState = { currentTerm: 1, votedFor: NOBODY };
   cluster.disks[3]!.snapshot = { lastIndex: 1 } as Snapshot;
   cluster.send(3, 0, { type: 'snapshot-reply', term: 1, matchIndex: 1, memberSession: 0 });
+  cluster.handled = requestOf(1);
   cluster.send(3, 0, refusal);
   expect(cluster.properties).toEqual([]);
 });

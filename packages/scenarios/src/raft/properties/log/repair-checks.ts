@@ -3,7 +3,7 @@ import { termAt, type AppendReply, type RaftState } from '@barksim/barkfs-nodes/
 import type { NodeId } from '@barksim/authoring';
 import { lastDurableIndex } from '../observed/disk-state.ts';
 import { ACKNOWLEDGED_NOT_REFUSED, REPAIRS_END } from '../property-names.ts';
-import type { RaftEvent } from '../observed/raft-event.ts';
+import { messageOf, type RaftEvent } from '../observed/raft-event.ts';
 
 /**
  * Checks that a follower that lost acknowledged entries reports the loss instead of rejecting AppendEntries. The leader
@@ -12,9 +12,10 @@ import type { RaftEvent } from '../observed/raft-event.ts';
 export function checkRejection({ node, before, view, report }: RaftEvent, leader: NodeId, reply: AppendReply): void {
   const { term, prevLogIndex, conflictTerm, conflictIndex } = reply;
   const { acknowledgedTerm, acknowledgedIndex } = before;
-  // A follower also rejects requests from an earlier term, even if it has the entries that they follow.
-  const isLogTooShort = conflictTerm === 0 && conflictIndex <= prevLogIndex;
-  if (term !== acknowledgedTerm || !isLogTooShort || conflictIndex > acknowledgedIndex) return;
+  if (term !== acknowledgedTerm || conflictTerm !== 0 || conflictIndex > acknowledgedIndex) return;
+  // A follower rightly rejects a request from an earlier term. If the reply waited for a sync, its request is unknown.
+  const request = messageOf(view);
+  if (request?.type !== 'append-entries' || request.term !== term) return;
   const { role, currentTerm }: RaftState = view.stateOf(leader);
   if (role !== 'leader' || currentTerm !== term) return;
   // The rejection is outdated, because the follower has since received the entries.
