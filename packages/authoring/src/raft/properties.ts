@@ -102,7 +102,7 @@ const DEFINITIONS = {
   },
   'raft/restores-disk': { expected: 'a node restarts with the term and vote on its disk (figure 2)', needs: ['disk'] },
   'raft/losses-have-cause': {
-    expected: 'a node claims to have lost data only after a disk fault',
+    expected: 'a node claims to have lost data only after a disk fault or a torn write',
     needs: ['hasLostData'],
   },
 

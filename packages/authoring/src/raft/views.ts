@@ -96,7 +96,7 @@ export interface RaftView<Entry = any> {
   readonly nextIndex?: readonly (number | undefined)[] | undefined;
   /** The configuration that the node uses for its quorums. Default: every node in the group is a voter. */
   readonly members?: RaftMembers | undefined;
-  /** Whether the node has detected data loss on its disk. This is a violation unless that disk had a fault. */
+  /** Whether the node has detected data loss on its disk. This is a violation without a disk fault or a torn file. */
   readonly hasLostData?: boolean | undefined;
 }
 

@@ -44,6 +44,11 @@ function wiped(scripted: ScriptedCluster): ScriptedCluster {
   return scripted;
 }
 
+function torn(scripted: ScriptedCluster): ScriptedCluster {
+  scripted.world.startedFaults.push({ kind: 'crash', nodes: [1], at: 0, survives: 'subset' });
+  return scripted;
+}
+
 function ended(scripted: ScriptedCluster): ScriptedCluster {
   scripted.world.nowMicros = 200;
   scripted.observer.atTheEnd!();
@@ -324,6 +329,11 @@ const VIOLATIONS: readonly (readonly [RaftProperty, string, () => ScriptedCluste
     () => cluster(MESSAGES).replicate().send(1, 0, ack(1, 2)).restart(1, { log: [] }),
   ],
   ['raft/restores-disk', 'the vote is not read', () => cluster(WITH_DISK).stand(0, 1).restart(0, { votedFor: null })],
+  [
+    'raft/committed-entries-stay',
+    'a node discards its log because of a torn file',
+    () => torn(cluster().commit()).restart(1, { log: [], commitIndex: 0, hasLostData: true }),
+  ],
   ['raft/losses-have-cause', 'the disk had no fault', () => cluster().restart(0, { hasLostData: true })],
   ['raft/recovery', 'there is no leader', () => ended(cluster())],
   ['raft/recovery', 'a follower stays behind', () => ended(cluster().commit().change(1, { commitIndex: 2 }))],
@@ -419,6 +429,7 @@ const CORRECT: readonly (readonly [string, () => ScriptedCluster])[] = [
     'a restart of a node that stores nothing',
     () => cluster({ disk: 'none' }).commit().restart(1, { term: 0, votedFor: null, log: [] }),
   ],
+  ['a torn file that a node takes for a loss', () => torn(cluster().commit()).restart(1, { hasLostData: true })],
   [
     'a loss caused by a fault',
     () => wiped(cluster().commit()).restart(1, { term: 0, votedFor: null, log: [], hasLostData: true }),

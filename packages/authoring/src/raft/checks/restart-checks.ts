@@ -18,7 +18,7 @@ export function checkRestart(run: WatchedRun, node: number): void {
   if (run.kit.disk === 'none') {
     // Without a disk, a node can't keep its promises. We still check for double votes and the five safety properties.
     forgive(run, node);
-  } else if (!known.hasLostData) {
+  } else if (!known.hasLostData || !run.hadDiskFault(node)) {
     checkTermAndVote(run, node);
     checkAcknowledged(run, node);
     checkOwnCommit(run, node);
@@ -39,11 +39,11 @@ export function hasUnreadableTerm(run: WatchedRun, node: number, { term }: RaftV
 
 /**
  * Checks that a node only sets `hasLostData` after a disk fault. The flag relaxes other checks, so it could otherwise
- * hide bugs.
+ * hide bugs. A node may also mistake a torn file for a loss, but must then still have everything that it promised.
  */
 export function checkLoss(run: WatchedRun, node: number): void {
-  forgive(run, node);
-  if (run.hadDiskFault(node) || run.mayHaveTornFile(node)) return;
+  if (run.hadDiskFault(node)) return forgive(run, node);
+  if (run.mayHaveTornFile(node)) return;
   run.violation('raft/losses-have-cause', `${run.name(node)} lost data without a disk fault`, [node]);
 }
 
