@@ -1,4 +1,4 @@
-/** Picks what each of a run's random power losses leaves of the unsynced writes. */
+/** Picks which unsynced writes survive each of a run's random power losses. */
 import {
   findFaultDefinition,
   type Fault,
@@ -12,7 +12,7 @@ import {
   type TriggeredFault,
 } from '@barksim/sim-core';
 
-/** The choices are listed as often as they are likely. `nothing` leads, because it exposes every missing sync. */
+/** Repeated entries are more likely. `nothing` is the most common, because it exposes every missing sync. */
 const IN_ORDER: readonly Survivors[] = ['nothing', 'nothing', 'nothing', 'everything', 'prefix'];
 const IN_ANY_ORDER: readonly Survivors[] = [...IN_ORDER, 'metadata', 'subset', 'subset'];
 

@@ -82,7 +82,6 @@ export class FaultPlan {
     const kinds = given === 'common' ? (kitDefaults ?? DEFAULT_FAULTS) : given;
     const listed: readonly (FaultKind | Fault)[] | undefined = kinds === 'all' ? undefined : kinds;
     this.#named = listed?.filter((kind) => typeof kind === 'string');
-    this.#except = except;
     const both = this.isDefault ? undefined : except.find((kind) => this.#named?.includes(kind));
     if (both !== undefined)
       throw new ContractError(`'${both}' is in both \`faults.kinds\` and \`faults.except\`: remove it from one`);
@@ -90,6 +89,9 @@ export class FaultPlan {
     if (!this.isDrawn && timeouts !== undefined) throw needsKinds('faults.timeouts');
     this.hasOrderedWrites = options.orderedWrites ?? false;
     if (!this.isDrawn && this.hasOrderedWrites) throw needsKinds('faults.orderedWrites');
+    if (this.hasOrderedWrites && this.#named?.includes('reordered-writes') === true)
+      throw new ContractError("`faults.orderedWrites` rules out 'reordered-writes': remove one of them");
+    this.#except = this.hasOrderedWrites ? [...except, 'reordered-writes'] : except;
     this.fixed = listed?.filter((kind) => typeof kind === 'object') ?? [];
     this.#limits = atMost;
     this.on = on;
@@ -163,7 +165,6 @@ export class FaultPlan {
    * kind that isn't listed in `except`.
    */
   allowsInKit(kind: FaultKind): boolean {
-    if (kind === 'reordered-writes' && this.hasOrderedWrites) return false;
     return !this.#except.includes(kind) && (this.isDefault || (this.#named?.includes(kind) ?? true));
   }
 

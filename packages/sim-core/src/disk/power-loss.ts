@@ -171,7 +171,8 @@ function keepEarlierRemovals(changes: readonly Change[], outcomes: Survival[]): 
   for (let position = changes.length - 1; position >= 0; position -= 1) {
     const change = changes[position]!;
     if (isData(change) && outcomes[position] !== LOST) filesWithData.add(change.file);
-    if (change.type === 'removal' && filesWithData.has(change.file)) outcomes[position] = KEPT;
+    const mayTruncate = change.type === 'removal' || change.type === 'resize';
+    if (mayTruncate && filesWithData.has(change.file)) outcomes[position] = KEPT;
   }
 }
 

@@ -43,7 +43,7 @@ export interface CrashFault extends NodesFault, WithSurvivors {
 const crash: FaultDefinition<CrashFault> = {
   kind: 'crash',
   family: 'processes',
-  summary: 'the nodes lose power, which erases their memory and unsynced writes; they reboot when the fault ends',
+  summary: 'the nodes lose power, and with it their memory and maybe unsynced writes; they reboot when the fault ends',
   source: 'Pillai et al., All File Systems Are Not Created Equal, OSDI 2014',
   fields: [NODES_FIELD, SURVIVES_FIELD],
   takesEffectImmediately: true,
