@@ -46,11 +46,15 @@ interface RunOptions {
 export function runMixOf(
   allowed: FaultPlan,
   seed: string,
-  { replicated = [], areBlackBoxes }: Pick<FaultTargets, 'replicated' | 'areBlackBoxes'>,
+  {
+    replicated = [],
+    areBlackBoxes,
+    hasFileCalls = false,
+  }: Pick<FaultTargets, 'replicated' | 'areBlackBoxes' | 'hasFileCalls'>,
 ): RunMix {
   const kinds = [...FAILOVER_KINDS, 'lost-member'] as const;
   const hasFailovers = replicated.length > 0 && kinds.some((kind) => allowed.draws(kind));
-  return (areBlackBoxes === true ? mixOfBlackBoxes : mixOf)(seed, hasFailovers);
+  return areBlackBoxes === true ? mixOfBlackBoxes(seed, hasFailovers, hasFileCalls) : mixOf(seed, hasFailovers);
 }
 
 export function drawRunFaults(
@@ -118,9 +122,11 @@ function drawTimedFaults(streams: RandomStreams, mix: RunMix, { allowed, targets
 function runTargetsOf(allowed: FaultPlan, targets: FaultTargets, profile: ActivityProfile): FocusOptions {
   // A program that survives a crash survives a kill too.
   const impliesKills = allowed.draws('crash') && !allowed.excludes('kill');
+  // Among black boxes, all other calls are the test's own.
+  const calls = profile.calls.filter(({ medium }) => medium === 'file' || targets.hasFileCalls !== true);
   return {
     ...targets,
-    profile: { ...profile, timeouts: allowed.timeoutsOf(profile) },
+    profile: { ...profile, calls, timeouts: allowed.timeoutsOf(profile) },
     stops: (['pause', 'kill', 'crash'] as const).filter(
       (stop) => allowed.draws(stop) || (stop === 'kill' && impliesKills),
     ),

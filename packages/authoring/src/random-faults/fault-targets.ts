@@ -13,6 +13,8 @@ export interface FaultTargets extends Omit<SwarmCluster, 'trustsMonotonicClocks'
   readonly replicated?: readonly (readonly NodeId[])[];
   /** Whether all nodes except clients and stubs are black boxes: programs that barksim can't see inside. */
   readonly areBlackBoxes?: boolean;
+  /** Whether a `call-fault` can target the file operations of those black boxes. */
+  readonly hasFileCalls?: boolean;
   /** The user's Node.js processes that talk to each other. Undefined if the scenario has only state machines. */
   readonly peers?: readonly NodeId[];
   /** Whether any program uses a time zone other than UTC. */

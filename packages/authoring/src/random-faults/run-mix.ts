@@ -21,9 +21,15 @@ export function mixOf(seed: string, hasFailovers: boolean): RunMix {
   return number % 2n === 0n ? mixAt(number / 2n) : { sort: 'failovers', place: Number((number / 2n) % 2n ** 32n) };
 }
 
-/** Like `mixOf`, for Linux programs. Faults can't target their calls, so half of the seeds use triggers instead. */
-export function mixOfBlackBoxes(seed: string, hasFailovers: boolean): RunMix {
+/**
+ * Like `mixOf`, for Linux programs. Faults can't target their network calls, so many seeds use triggers instead. File
+ * operations are the target in half of the seeds, or in an eighth if there are failovers to test too.
+ */
+export function mixOfBlackBoxes(seed: string, hasFailovers: boolean, hasFileCalls = false): RunMix {
   const number = Number(numberOf(seed) % 2n ** 32n);
+  if (hasFileCalls && hasFailovers && number % 8 === 6) return { sort: 'targeted', turn: BigInt(number >>> 3) };
+  if (hasFileCalls && !hasFailovers && [1, 2].includes(number % 4))
+    return { sort: 'targeted', turn: BigInt(number >>> 1) };
   if (number % 2 === 0) return { sort: 'triggers' };
   if (!hasFailovers || number % 8 === 7) return { sort: 'swarm' };
   return { sort: 'failovers', place: (number >>> 1) - (number >>> 3) };

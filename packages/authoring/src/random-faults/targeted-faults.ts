@@ -47,6 +47,8 @@ interface Variant {
   readonly awaitsOther?: true;
   /** Whether the fault lasts long enough for other nodes to time out, take over and finish the work. */
   readonly isLong?: true;
+  /** Whether a second fault hits the caller while it recovers. Only for file operations. */
+  readonly hitsRecovery?: true;
 }
 
 const VARIANTS: readonly Variant[] = [
@@ -64,13 +66,19 @@ const VARIANTS: readonly Variant[] = [
   { actions: ['pause'] },
   { actions: ['pause'], isLong: true },
   { actions: ['kill', 'crash'], isEarly: true },
+  { actions: ['kill', 'crash'], hitsRecovery: true },
 ];
+
+/** The ways to disrupt a call that a node makes while it recovers. */
+const RECOVERY_ACTIONS: readonly CallAction[] = ['kill', 'crash', 'crash', 'fail'];
+/** The possible limits on which call of a recovery is hit. The profiling run has no recovery that shows their number. */
+const RECOVERY_CALL_COUNTS = [4, 8, 16, 64];
 
 /** The ways to disrupt a follow-up call, such as a retry, after a first call has been disrupted. */
 const SECOND_ACTIONS: readonly CallAction[] = ['fail', 'fail', 'fail', 'lose-reply', 'delay', 'crash'];
 
 /** Options for `CallTargeter`. Only the `servers` may be stopped or sent a made-up response. */
-export interface TargetingOptions extends Pick<FaultTargets, 'groups' | 'servers' | 'endMicros'> {
+export interface TargetingOptions extends Pick<FaultTargets, 'groups' | 'servers' | 'endMicros' | 'nodeKinds'> {
   readonly profile: Pick<ActivityProfile, 'calls' | 'timeouts' | 'work' | 'diskUsers'>;
   /** The actions that the scenario allows for stopping a node. */
   readonly stops: readonly CallAction[];
@@ -100,6 +108,7 @@ export class CallTargeter {
     );
     this.#targets = calls.flatMap((call) =>
       VARIANTS.flatMap(({ actions, ...variant }) => {
+        if (variant.hitsRecovery && call.medium !== 'file') return [];
         const possible = actions.filter((action) => this.#isPossible(call, action));
         return possible.length === 0 ? [] : [{ ...variant, call, actions: possible }];
       }),
@@ -153,13 +162,21 @@ export class CallTargeter {
     const place = Number(targetedRun % runs);
     const order = shuffled(new SeededStreams(`round ${round}`).stream('aims'), this.#targets);
     order.sort(
-      (left, right) => rankOf(left) - rankOf(right) || Number(left.call.onlyReads) - Number(right.call.onlyReads),
+      (left, right) =>
+        rankOf(left) - rankOf(right) ||
+        Number(left.call.onlyReads) - Number(right.call.onlyReads) ||
+        fileCallCount(left.call) - fileCallCount(right.call),
     );
     return splitIntoRuns(order, this.#maxTargets)[place]!.flatMap((target): CallFault[] => {
       const first = this.#draw(random, target);
-      const { nodes, at, until } = first;
+      const { nodes, at, until, restartAfterMicros } = first;
+      const restart = restartAfterMicros !== undefined && { restartAfterMicros };
       if (target.failsNext)
-        return [first, { kind: 'call-fault', nodes, action: 'fail', follows: 'any-call', at, until: until! }];
+        return [
+          first,
+          { kind: 'call-fault', nodes, action: 'fail', follows: 'any-call', ...restart, at, until: until! },
+        ];
+      if (target.hitsRecovery) return this.#drawDuringRecovery(random, target.call, first);
       if (round % 2n === 0n) return [first.action === 'answer' ? repeated(random, first) : first];
       return [repeated(random, first), ...this.#drawSecond(random, target.call, first)];
     });
@@ -231,9 +248,30 @@ export class CallTargeter {
     return [{ kind: 'call-fault', ...second, ...this.#drawDuration(random, call, action), at, until: until! }];
   }
 
+  /** Narrows `stop` to one node, and adds a fault on one of that node's first calls after its restart. */
+  #drawDuringRecovery(random: RandomStream, call: ProfiledCall, stop: CallFault): CallFault[] {
+    const { at, until, occurrence = 1 } = stop;
+    const nodes = [random.pick(stop.nodes)];
+    const action = random.pick(RECOVERY_ACTIONS.filter((each) => this.#isPossible(call, each)));
+    const second = { nodes, action, occurrence: random.int(1, random.pick(RECOVERY_CALL_COUNTS)), at, until: until! };
+    return [
+      { ...stop, nodes, occurrence: Math.ceil(occurrence / stop.nodes.length) },
+      { kind: 'call-fault', follows: 'any-call', ...second, ...this.#drawDuration(random, call, action) },
+    ];
+  }
+
+  /** Whether the caller must be restarted after this action. A Linux program may stop serving after a disk error. */
+  #needsRestart(call: ProfiledCall, action: CallAction): boolean {
+    const { nodeKinds, stops } = this.#options;
+    const isDiskError = call.medium === 'file' && !stopsCaller(action);
+    return isDiskError && stops.includes('kill') && nodeKinds?.[this.#callersOf(call)[0]!]!.isBlackBox === true;
+  }
+
   #drawCallers(random: RandomStream, call: ProfiledCall, action: CallAction): readonly NodeId[] {
     const callers = this.#callersOf(call);
-    return stopsCaller(action) && this.#options.stopsKnownNodes ? [random.pick(callers)] : callers;
+    return (stopsCaller(action) || this.#needsRestart(call, action)) && this.#options.stopsKnownNodes
+      ? [random.pick(callers)]
+      : callers;
   }
 
   #drawLongDuration(random: RandomStream): Pick<CallFault, 'durationMicros'> {
@@ -241,7 +279,11 @@ export class CallTargeter {
     return { durationMicros: random.int(Math.floor(endMicros / 3), endMicros) };
   }
 
-  #drawDuration(random: RandomStream, call: ProfiledCall, action: CallAction): Pick<CallFault, 'durationMicros'> {
+  #drawDuration(
+    random: RandomStream,
+    call: ProfiledCall,
+    action: CallAction,
+  ): Pick<CallFault, 'durationMicros' | 'restartAfterMicros'> {
     const { profile, endMicros } = this.#options;
     // Sometimes ignore the profiled timeouts, because a lease or lock can expire without a timer.
     const anyTimeout = random.chance(750_000) ? random.pick(profile.timeouts) : random.int(SECOND, 4 * SECOND);
@@ -266,7 +308,9 @@ export class CallTargeter {
       case 'crash-callee':
         return lasting(random.chance(700_000) ? 200 * MILLISECOND : anyTimeout, 5, 150);
       default:
-        return {};
+        return this.#needsRestart(call, action)
+          ? { restartAfterMicros: lasting(anyTimeout, 10, 150).durationMicros }
+          : {};
     }
   }
 }
@@ -294,6 +338,11 @@ function splitIntoRuns(targets: readonly CallTarget[], maxTargets: number): Call
     else runs.push([target]);
   }
   return runs;
+}
+
+/** Orders file operations so that rare ones come first. They run the least tested code, such as a compaction. */
+function fileCallCount({ medium, times }: ProfiledCall): number {
+  return medium === 'file' ? times.length : 0;
 }
 
 /** Returns the priority of a fault on a call. Lower numbers are tried first. */

@@ -12,7 +12,9 @@
 #include "core/random.h"
 #include "core/tracee.h"
 #include "disk/disk.h"
+#include "disk/file-calls.h"
 #include "disk/journal.h"
+#include "disk/lost-pages.h"
 #include "disk/mapped-files.h"
 #include "disk/power-loss.h"
 #include "files/paths.h"
@@ -43,7 +45,9 @@ static void read_exactly(void *bytes, size_t length) {
 static void crash(void) {
   forget_connections();
   kill_server();
+  release_server(NULL);
   release_mapped_files();
+  evict_lost_pages();
   leave_processor();
   note_rest();
 }
@@ -85,6 +89,7 @@ static void carry_out(const struct request *request, const char *bytes) {
       return list_unsynced();
     case REQUEST_LOSE_POWER: return lose_power(bytes, request->length, request->argument);
     case REQUEST_DATAGRAM: return receive_datagram(request->argument, bytes, request->length);
+    case REQUEST_CONTINUE: return release_server(bytes);
     default: fail(RECORD_FAILED, 0, "the supervisor received the unknown request %d", request->operation);
   }
 }
@@ -111,10 +116,15 @@ static void serve_request(void) {
   start_watchdog();
   carry_out(&request, bytes);
   free(bytes);
-  advance_clock(&request);
-  sync_nanos = request.sync_micros * MICROSECOND;
-  sync_lies = request.sync_lies;
-  run_and_reply(&request);
+  static struct request running;
+  if (request.operation != REQUEST_CONTINUE) {
+    running = request;
+    advance_clock(&request);
+    sync_nanos = request.sync_micros * MICROSECOND;
+    sync_lies = request.sync_lies;
+    reports_file_calls = request.reports_file_calls;
+  }
+  run_and_reply(&running);
 }
 
 /* Returns false if the command line is invalid. */

@@ -50,6 +50,11 @@ enum operation {
   REQUEST_LOSE_POWER,
   /* Delivers a datagram to UDP port `argument`. The payload is "PEER_ADDRESS PEER_PORT\n" plus the data. */
   REQUEST_DATAGRAM,
+  /*
+   * Releases a held server, which goes on with the previous request and its clock. After RECORD_FILE_CALL, the payload
+   * is "ERRNO MAX_BYTES HOLDS_AFTER", with 0 for each that doesn't apply (see `struct decision`).
+   */
+  REQUEST_CONTINUE,
 };
 
 /* Only writes can survive in part. A directory entry change can only be kept if all earlier ones are kept too. */
@@ -66,7 +71,9 @@ enum survival {
 
 /* A request header, followed by `length` bytes of payload. */
 struct request {
-  int16_t operation;
+  uint8_t operation;
+  /* Whether to send RECORD_FILE_CALL during this request. */
+  uint8_t reports_file_calls;
   /* Whether a sync started in this request reports success without making anything durable. */
   uint8_t sync_lies;
   /* Whether to queue the input without running any threads. The server sees it along with the next request's input. */
@@ -134,6 +141,13 @@ enum record_kind {
   RECORD_PRINTS,
   /* Bytes arrived on connection `value` after the server had closed its socket. */
   RECORD_RESETS,
+  /*
+   * Thread `value` is about to change /data, and the server is held until REQUEST_CONTINUE. The payload is
+   * "CALL\0NAME\0NEW_NAME\0", followed by "BYTES OFFSET FILE_LENGTH" for a write.
+   */
+  RECORD_FILE_CALL,
+  /* Thread `value` has finished a call with HOLDS_AFTER. Input is queued, but nothing runs until REQUEST_CONTINUE. */
+  RECORD_CALL_ENDED,
 };
 
 /* A record header, followed by `length` bytes of payload. */

@@ -91,6 +91,7 @@ function protocolOf({ agree = {}, stagger, raftView }: LinuxServerOptions): Crea
       startDelayMicros: host.place.index * staggerMicros,
       variesBootTime: true,
       retriesJoin: true,
+      isUnderTest: true,
       takesLine: (line) => raftLines.read(stripVTControlCharacters(line)),
       onLine(line) {
         checkAssertion(host, line);

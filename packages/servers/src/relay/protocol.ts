@@ -34,11 +34,16 @@ export interface Protocol extends Partial<DataSource> {
   readonly variesBootTime?: boolean;
   /** Whether the server may exit and restart while its peers start, without that counting as a crash. */
   readonly retriesJoin?: boolean;
+  /**
+   * Whether the server's own storage code is being tested. If so, faults can hit its file operations, and its syncs take
+   * time during recovery too.
+   */
+  readonly isUnderTest?: boolean;
   /** The error sent to a new client when the server is at its connection limit. */
   readonly refusal?: string;
   /**
-   * Returns whether the server has finished booting. Until then, the node's main port stays closed and syncs are
-   * instant. This is only called once the server is listening on its main port, and it may use the `ServerLink`.
+   * Returns whether the server has finished booting. Until then, the node's main port stays closed.
+   * This is only called once the server is listening on its main port, and it may use the `ServerLink`.
    * Default: true.
    */
   isReady?(): boolean;

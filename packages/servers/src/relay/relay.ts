@@ -1,6 +1,6 @@
 /**
  * Connects a simulated node to its real server for one boot. The relay routes the node's inputs and the server's
- * replies to four parts, which handle startup, time, sockets and the log.
+ * replies to five parts, which handle startup, time, sockets, file operations and the log.
  */
 import type { Device } from '@barksim/processes';
 import type { DataSource, DeviceHost, IdVariant, Tables } from '@barksim/services/internal';
@@ -13,6 +13,7 @@ import { SupervisedRecording } from '../supervised/server-recording.ts';
 import type { ServerExit, ServerReply, ServerRequest } from '../supervised/supervisor-messages.ts';
 import type { CreateProtocol, Protocol } from './protocol.ts';
 import { EVENTS_PER_INPUT, type RelayedServer } from './relayed-server.ts';
+import { ServerFileCalls } from './server-file-calls.ts';
 import { ServerLog } from './server-log.ts';
 import { MomentLog } from './server-moments.ts';
 import { ServerSockets } from './server-sockets.ts';
@@ -33,6 +34,7 @@ export class Relay implements Device<RelayInput, RelayAction[]>, DataSource {
   readonly #time: ServerTime;
   readonly #sockets: ServerSockets;
   readonly #log: ServerLog;
+  readonly #fileCalls: ServerFileCalls;
   readonly #bootSeed: number;
   /** Whether `shiftIds` is running. Disk syncs are instant meanwhile, so that it ends before the workload starts. */
   #isShiftingIds = false;
@@ -42,13 +44,14 @@ export class Relay implements Device<RelayInput, RelayAction[]>, DataSource {
   constructor(host: DeviceHost, setup: ServerSetup, port: number, createProtocol: CreateProtocol) {
     this.#host = host;
     this.#recording = SupervisedRecording.open(host.probe, setup, host.place);
+    this.#fileCalls = new ServerFileCalls(this.#recording.exchange, host);
     const disk = withDiskFaults((request) => this.#askServer(request), host.probe);
     this.#bootSeed = host.random.next() >>> 0;
     const streams = new SeededStreams(String(this.#bootSeed));
     const exchange = withThreadFaults(disk, host.probe, streams.stream('batches'));
     this.#link = new ServerLink({
       exchange: (request) => this.#onReply(request, exchange(request)),
-      readClock: () => this.#time.readClock(!this.#startup.isReady || this.#isShiftingIds),
+      readClock: () => this.#time.readClock(this.#startup.hasInstantSyncs || this.#isShiftingIds),
       connectOut: (connection, peer) => this.#sockets.connectOut(connection, peer),
       identity: { name: host.name, addresses: host.listAddresses() },
       port,
@@ -89,6 +92,8 @@ export class Relay implements Device<RelayInput, RelayAction[]>, DataSource {
     const { exit } = this.#link;
     if (exit === undefined) this.#time.scheduleTick(protocolMicros);
     else this.#exit(exit);
+    // What the server sent before the fault must still leave its node.
+    if (this.#fileCalls.isHeld) this.#actions.push({ type: 'flush' });
     return this.#actions.splice(0);
   }
 
@@ -129,6 +134,9 @@ export class Relay implements Device<RelayInput, RelayAction[]>, DataSource {
       case 'stop':
         this.#time.noteStop();
         return link.signal(this.protocol.stopSignal ?? 'SIGTERM');
+      case 'flushed':
+        this.#fileCalls.stopIfDue();
+        return link.release();
       case 'terminate-sessions':
         return this.#sockets.terminateSessions();
       case 'accept':
@@ -167,13 +175,13 @@ export class Relay implements Device<RelayInput, RelayAction[]>, DataSource {
     this.#log.onReply(reply);
     this.#sockets.onReply(request, reply);
     this.#startup.onReply(request, reply);
-    if (reply.hasSynced === true && this.#startup.isReady) this.#time.noteSync();
+    if (reply.hasSynced === true && !this.#startup.hasInstantSyncs) this.#time.noteSync();
     return reply;
   }
 
   /** Sends a request to the real server. Thread and disk faults have already been applied to the request. */
   #askServer(request: ServerRequest): ServerReply {
-    const reply = this.#recording.exchange(request);
+    const reply = (this.protocol.isUnderTest === true ? this.#fileCalls : this.#recording).exchange(request);
     this.moments.noteRequest(request.monotonicMicros, reply.hasSynced && request.syncMicros);
     return reply;
   }

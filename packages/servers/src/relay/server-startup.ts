@@ -41,6 +41,11 @@ export class ServerStartup {
     return this.#hasListenedBefore || isListening ? undefined : this.#server.port;
   }
 
+  /** Whether syncs take no time, which shortens a boot in which crashes aren't of interest. */
+  get hasInstantSyncs(): boolean {
+    return !this.isReady && (this.#isFirstBoot || this.#server.protocol.isUnderTest !== true);
+  }
+
   boot(seed: number, time: ServerTime): void {
     const { host, link, protocol } = this.#server;
     host.probe.countWork(EVENTS_PER_BOOT);

@@ -38,6 +38,8 @@ function dispatch(action: RelayAction): void {
       return connections.get(action.socket)?.reset();
     case 'tick':
       return tickAfter(Math.ceil(action.delayMicros / 1_000));
+    case 'flush':
+      return pass({ type: 'flushed' });
     case 'print':
       return console.log(action.text);
     case 'exit':

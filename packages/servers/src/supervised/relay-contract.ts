@@ -23,7 +23,7 @@ export interface Datagram {
 
 export type RelayInput =
   | ({ readonly type: 'datagram' } & Datagram)
-  | { readonly type: 'boot' | 'tick' | 'stop' | 'terminate-sessions' }
+  | { readonly type: 'boot' | 'tick' | 'stop' | 'terminate-sessions' | 'flushed' }
   | { readonly type: 'accept'; readonly socket: number; readonly port: number; readonly peer: Endpoint }
   | { readonly type: 'data'; readonly socket: number; readonly bytes: string }
   | { readonly type: 'connected' | 'end' | 'reset' | 'close'; readonly socket: number };
@@ -35,5 +35,7 @@ export type RelayAction =
   | { readonly type: 'send'; readonly socket: number; readonly bytes: string }
   | { readonly type: 'close' | 'reset'; readonly socket: number }
   | { readonly type: 'tick'; readonly delayMicros: Micros }
+  /** Asks for the input `flushed`, which confirms that all earlier actions have been carried out. */
+  | { readonly type: 'flush' }
   | { readonly type: 'print'; readonly text: string }
   | { readonly type: 'exit'; readonly code: number };

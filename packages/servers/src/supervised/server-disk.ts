@@ -9,7 +9,7 @@ export function withDiskFaults(exchange: Exchange, probe: RuntimeProbe): Exchang
   const syncs = probe.attachFiles(filesBehind(exchange));
   return (request) => {
     const syncLies = syncs.drawLie();
-    // Syncs are instant during boot.
+    // Syncs can be instant during boot.
     const isInstant = request.syncMicros === 0;
     const extraMicros = isInstant ? 0 : syncs.extraSyncMicros;
     const heldMicros = isInstant ? 0 : syncs.heldSyncMicros;

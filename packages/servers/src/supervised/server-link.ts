@@ -108,6 +108,11 @@ export class ServerLink {
     this.#request({ operation: 'tick' });
   }
 
+  /** Lets the server go on after `ServerReply.heldThread`. */
+  release(): void {
+    this.#request({ operation: 'continue' });
+  }
+
   /** Runs the server ahead of its node's clock until `isDone`. Returns false if that takes more than `maxMicros`. */
   runUntil(isDone: () => boolean, maxMicros: Micros): boolean {
     const endMicros = this.nowMicros + maxMicros;

@@ -66,6 +66,8 @@ export class SupervisedServer {
   /** The last input, for error messages. It is kept across requests because a server may sleep before handling it. */
   #lastInput: string | undefined = undefined;
   readonly #refusedCalls = new Set<string>();
+  /** Whether a file operation has failed or stopped short since the boot. Some servers then abort on purpose. */
+  #hasHadDiskError = false;
   /** The files that were in the data directory at the first boot after the last reset. */
   #givenFiles: string[] | undefined = undefined;
 
@@ -128,7 +130,9 @@ export class SupervisedServer {
       this.#reports.rewind();
       this.#refusedCalls.clear();
       this.#lastInput = undefined;
+      this.#hasHadDiskError = false;
     }
+    this.#hasHadDiskError ||= (request.decision?.errno ?? request.decision?.maxBytes) !== undefined;
     if (request.operation === 'send') this.#lastInput = request.bytes;
     // If the supervisor has exited, its last record may say why.
     ignoringErrors(() => fs.writeFileSync(this.#descriptors.requests, encodeRequest(request)));
@@ -200,7 +204,7 @@ export class SupervisedServer {
       addRecord(reply, record, this.#readLog);
     } while (record.kind !== 'done');
     // Report the crash now. Otherwise the server would keep running, and its clients would be blamed for the errors.
-    if (crashSignal !== undefined && reply.exit === undefined)
+    if (crashSignal !== undefined && reply.exit === undefined && !this.#hasHadDiskError)
       this.fail(`failed: one of its processes crashed with signal ${crashSignal}`);
     if (this.#launch.showsOutput && (hasPrinted || reply.exit !== undefined)) this.#addOutput(reply);
     return reply;

@@ -1,4 +1,5 @@
 /** Encodes requests to the supervisor and decodes its replies. This must match `native/supervisor/protocol.h`. */
+import type { FileCall } from '@barksim/processes';
 import { HOUR, MINUTE, type Micros, type UnsyncedChange } from '@barksim/sim-core';
 import { readInt32 } from '@barksim/wire';
 import type { Datagram, Endpoint } from './relay-contract.ts';
@@ -16,6 +17,7 @@ const OPERATIONS = [
   'list-unsynced',
   'lose-power',
   'datagram',
+  'continue',
 ] as const;
 /** The types of records in a reply, in the order of `enum record_kind` in protocol.h. */
 const RECORD_KINDS = [
@@ -42,6 +44,8 @@ const RECORD_KINDS = [
   'reads',
   'prints',
   'resets',
+  'file-call',
+  'call-ended',
 ] as const;
 const REQUEST_BYTES = 48;
 const RECORD_BYTES = 16;
@@ -78,6 +82,19 @@ export interface ServerRequest extends ServerClock {
   readonly isDeferred?: true;
   /** The probability that a thread stalls before a system call, and the maximum stall duration. */
   readonly stalls?: { readonly ppm: number; readonly maxMicros: Micros };
+  /** Set to hold the server before each call that changes its data directory. See `ServerReply.fileCall`. */
+  readonly reportsFileCalls?: true;
+  /** Only for `continue`: what happens to the call that the server is about to make. By default, it goes ahead. */
+  readonly decision?: CallDecision | undefined;
+}
+
+export interface CallDecision {
+  /** The error that the call fails with. */
+  readonly errno?: number;
+  /** Makes a write stop short after this many bytes. */
+  readonly maxBytes?: number;
+  /** Set to hold the server again once the call has finished. See `ServerReply.heldThread`. */
+  readonly holdsAfter?: true;
 }
 
 export interface ServerOutput {
@@ -130,6 +147,10 @@ export interface ServerReply {
   exit?: ServerExit;
   /** The file changes that aren't durable yet. Only set in reply to `list-unsynced`. */
   unsynced?: UnsyncedChange[];
+  /** The call that a thread is about to make. The server is held until a `continue` request. */
+  fileCall?: (FileCall & { readonly thread: number }) | undefined;
+  /** The thread that has just finished a call with `holdsAfter`. The server is held until a `continue` request. */
+  heldThread?: number;
 }
 
 /** One event that the supervisor reports, such as data sent or a port opened. A reply is a series of these. */
@@ -162,10 +183,16 @@ export function encodeDatagram({ peer, bytes }: Datagram): string {
   return `${peer.address} ${peer.port}\n${bytes}`;
 }
 
+function encodeDecision({ errno = 0, maxBytes = 0, holdsAfter }: CallDecision = {}): string {
+  return `${errno} ${maxBytes} ${holdsAfter ? 1 : 0}`;
+}
+
 export function encodeRequest(request: ServerRequest): Buffer {
-  const { operation, connection = -1, argument = 0, bytes = '' } = request;
+  const { operation, connection = -1, argument = 0 } = request;
+  const bytes = operation === 'continue' ? encodeDecision(request.decision) : (request.bytes ?? '');
   const buffer = Buffer.allocUnsafe(REQUEST_BYTES + bytes.length);
-  buffer.writeInt16LE(OPERATIONS.indexOf(operation), 0);
+  buffer.writeUInt8(OPERATIONS.indexOf(operation), 0);
+  buffer.writeUInt8(request.reportsFileCalls ? 1 : 0, 1);
   buffer.writeUInt8(request.syncLies ? 1 : 0, 2);
   buffer.writeUInt8(request.isDeferred ? 1 : 0, 3);
   buffer.writeInt32LE(connection, 4);
@@ -207,13 +234,30 @@ export function addRecord(reply: ServerReply, { kind, value, bytes }: Supervisor
   else if (kind === 'refused') (reply.refusedCalls ??= []).push(bytes);
   else if (kind === 'stalls') (reply.stalls ??= []).push({ call: bytes, micros: value });
   else if (kind === 'unsynced') (reply.unsynced ??= []).push(decodeChange(bytes, value));
+  else if (kind === 'file-call') reply.fileCall = { thread: value, ...decodeFileCall(bytes) };
+  else if (kind === 'call-ended') reply.heldThread = value;
   else if (kind === 'exited') reply.exit = { code: exitCodeOf(value), log: readLog() };
+}
+
+/** Combines the replies to a request and to the `continue` requests after it, as if the server had never been held. */
+export function joinReplies(parts: readonly ServerReply[]): ServerReply {
+  const joined: ServerReply & Record<string, any> = { outputs: [], wakeMicros: null };
+  for (const { outputs, fileCall: _fileCall, ...fields } of parts) {
+    for (const { connection, bytes, isClosed } of outputs) {
+      const output = outputOf(joined, connection);
+      output.bytes += bytes;
+      output.isClosed ||= isClosed;
+    }
+    // Lists and lines of output add up. For the other fields, the last part counts.
+    for (const [name, value] of Object.entries(fields)) joined[name] = joined[name]?.concat?.(value) ?? value;
+  }
+  return joined;
 }
 
 /** Validates a reply from a failure file. Throws TypeError if a required array or object is missing. */
 export function isValidReply(reply: ServerReply): boolean {
   const { outputs, wakeMicros, listens = [], connects = [], refusedCalls = [], unsynced = [], exit } = reply;
-  const { receives = [], listensLocally = [], datagrams = [], stalls = [] } = reply;
+  const { receives = [], listensLocally = [], datagrams = [], stalls = [], fileCall } = reply;
   const isText = (value: unknown): boolean => typeof value === 'string';
   const isPort = (port: number): boolean => port === (port & 0xffff);
   const isEndpoint = ({ address, port }: Endpoint): boolean => isText(address) && isPort(port);
@@ -233,6 +277,7 @@ export function isValidReply(reply: ServerReply): boolean {
     isText(reply.reported ?? '') &&
     (reply.lostFiles?.paths ?? []).every(isText) &&
     unsynced.every(isChange) &&
+    (fileCall === undefined || (isText(fileCall.syscall) && isText(fileCall.path))) &&
     (exit === undefined || (Number.isInteger(exit.code) && isText(exit.log)))
   );
 }
@@ -253,8 +298,19 @@ function decodeDatagram(text: string, port: number): Datagram {
   return { port, peer: decodeEndpoint(text.slice(0, lineEnd)), bytes: text.slice(lineEnd + 1) };
 }
 
+function splitFields(fields: string): string[] {
+  return Buffer.from(fields, 'latin1').toString().split('\0');
+}
+
+function decodeFileCall(fields: string): FileCall {
+  const [syscall = '', path = '', dest = '', numbers = ''] = splitFields(fields);
+  if (syscall !== 'write') return { syscall, path, ...(dest !== '' && { dest }) };
+  const [bytes = 0, offset = 0, fileBytes = 0] = numbers.split(' ').map(Number);
+  return { syscall, path, bytes, place: { offset, fileBytes } };
+}
+
 function decodeChange(fields: string, bytes: number): UnsyncedChange {
-  const [type, name = '', newName = ''] = Buffer.from(fields, 'latin1').toString().split('\0');
+  const [type, name = '', newName = ''] = splitFields(fields);
   if (type === 'write' || type === 'resize') return { type, name, bytes };
   return { type: 'entry', from: name || null, to: newName || null };
 }

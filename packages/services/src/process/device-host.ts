@@ -1,12 +1,14 @@
 /** The interface through which a real server, or any other `Device`, accesses its simulated node. */
 import {
   addressOfNode,
+  type FileCall,
   type Guest,
   type ProcessCluster,
   type ProcessContext,
   type ProcessState,
 } from '@barksim/processes';
 import type { HistoryWriter, Micros, RandomStream, RuleFinding, RuntimeProbe } from '@barksim/sim-core';
+import { FileFaults, type FileCallFate } from '../faults/effects/file-faults.ts';
 import { watchedOf } from '../watch/watched-process.ts';
 
 /** A server's identity within its scenario. */
@@ -36,6 +38,8 @@ export interface DeviceHost {
   stateOf(name: string): ProcessState;
   /** Makes a value available to checks, like `expose` in a Node.js program. */
   expose(name: string, read: () => unknown): void;
+  /** Reports an operation that is about to change a file, and returns what faults do to it. */
+  beginFileCall(call: FileCall): FileCallFate;
   /** Reports a finding if its rule is on. The group name is prepended to `subject`. */
   report(finding: RuleFinding): void;
   /** Marks the next exit as part of normal startup rather than a crash. The node restarts as usual. */
@@ -51,6 +55,7 @@ export function listPlaces(group: string, { names, groups }: ProcessCluster): Se
 /** Creates the `DeviceHost` for a node. `places` lists every node in its group. */
 export function hostOf(guest: Guest, places: readonly ServerPlace[], hasKit: boolean): DeviceHost {
   const { clock, random, history } = guest.machine.host;
+  const fileFaults = new FileFaults(guest);
   return {
     name: guest.hostName,
     place: places.find(({ name }) => name === guest.hostName)!,
@@ -65,6 +70,7 @@ export function hostOf(guest: Guest, places: readonly ServerPlace[], hasKit: boo
       Object.fromEntries(guest.options.hostNames.map((name, id) => [name, guest.hostNames.addressOf(id)])),
     stateOf: (name) => guest.probe.lastStateOf(guest.options.hostNames.indexOf(name)) as ProcessState,
     expose: (name, read) => void guest.exposed.set(name, { read, locate: () => undefined }),
+    beginFileCall: (call) => fileFaults.decide(call),
     report: (finding) => watchedOf(guest).report(finding),
     expectExit() {
       watchedOf(guest).isExitExpected = true;

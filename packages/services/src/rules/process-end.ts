@@ -9,7 +9,7 @@ import {
 } from '@barksim/processes';
 import { ALLOWED_ERROR, type RuleFinding } from '@barksim/sim-core';
 import { inFile } from '../watch/places.ts';
-import type { WatchedProcess } from '../watch/watched-process.ts';
+import { watchedOf, type WatchedProcess } from '../watch/watched-process.ts';
 import { reportAssertion } from './assertions.ts';
 import { titleOfError } from './error-title.ts';
 
@@ -43,12 +43,14 @@ export function checkEnd(watched: WatchedProcess): void {
 function reportFailure(watched: WatchedProcess): void {
   const { guest, options } = watched;
   const { uncaught, probe } = guest;
-  const isAllowed = options.onError === 'restart' || (options.onError === 'report' && uncaught === undefined);
+  const isDeclared = options.onError === 'restart' || (options.onError === 'report' && uncaught === undefined);
+  // Stopping is the only safe response to some disk errors. What counts is the data after the restart.
+  const isAllowed = isDeclared || watchedOf(guest.machine.main).hasHadDiskError;
   const isReported = !isAllowed && options.isOn('process/no-crash');
   const policy = uncaught === undefined ? 'report' : 'restart';
   const advice = probe.isUndisturbed() ? '' : ` (if it is meant to exit and restart, set onError: '${policy}')`;
   const description = uncaught === undefined ? describeExit(watched) : describeError(uncaught, guest.mask);
-  if (isAllowed && uncaught !== undefined) probe.sometimes(ALLOWED_ERROR + description.subject);
+  if (isDeclared && uncaught !== undefined) probe.sometimes(ALLOWED_ERROR + description.subject);
   watched.report({
     // Without faults, a failing process is always a problem, regardless of `onError`.
     rule: isReported ? 'process/no-crash' : 'process/stays-up',

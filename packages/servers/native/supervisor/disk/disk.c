@@ -4,7 +4,9 @@
 #include <sys/mman.h>
 
 #include "core/tracee.h"
+#include "disk/file-calls.h"
 #include "disk/journal.h"
+#include "disk/lost-pages.h"
 #include "disk/mapped-files.h"
 #include "tasks/memory.h"
 #include "time/clock.h"
@@ -20,11 +22,32 @@ const struct file_type DISK_FILE = {.close = close_disk_file};
 
 /* ---- Syncs ---- */
 
+/* As on Linux, each open file gets the error once, from its next sync. */
+static void fail_sync(ino_t inode) {
+  lose_unsynced_writes(inode);
+  FOR_EACH(process, processes) {
+    for (int fd = 0; fd < process->descriptor_count; fd += 1) {
+      struct disk_file *file = (struct disk_file *)file_in(process, fd);
+      if (file != NULL && file->file.type == &DISK_FILE && file->status.st_ino == inode)
+        file->has_sync_error |= file->area == AREA_DATA;
+    }
+  }
+}
+
+static long end_sync(struct disk_file *file) {
+  const struct call *call = &current->call;
+  if (call->decision.error == 0) make_durable(call->sync_scope);
+  else if (call->sync_scope.inode != 0) fail_sync(call->sync_scope.inode);
+  bool has_error = call->decision.error != 0 || (file != NULL && file->has_sync_error);
+  if (file != NULL) file->has_sync_error = false;
+  return has_error ? -EIO : 0;
+}
+
 /*
- * Syncs a file, or everything if `file` is NULL. Returns 0 once the sync is complete. The duration is measured in
- * request time, so it doesn't depend on how far ahead the server's clock is.
+ * Syncs a file, or everything if `file` is NULL. Returns 0 or -EIO once the sync is complete. The duration is measured
+ * in request time, so it doesn't depend on how far ahead the server's clock is.
  */
-static long await_sync(const struct disk_file *file) {
+static long await_sync(struct disk_file *file) {
   struct call *call = &current->call;
   if (!call->is_retry) {
     call->sync_end_nanos = request_nanos + sync_nanos;
@@ -35,14 +58,15 @@ static long await_sync(const struct disk_file *file) {
     }
     reply(RECORD_SYNCED, 0);
   }
-  if (call->sync_end_nanos > request_nanos) return park(NULL, UNINTERRUPTIBLE);
-  make_durable(call->sync_scope);
-  return 0;
+  return call->sync_end_nanos > request_nanos ? park(NULL, UNINTERRUPTIBLE) : end_sync(file);
 }
 
 long on_fsync(int fd) {
-  if (!current->call.is_retry && file_of_type(fd, &DISK_FILE) == NULL) return wrong_file(fd, EINVAL);
-  return await_sync(file_of_type(fd, &DISK_FILE));
+  struct disk_file *file = file_of_type(fd, &DISK_FILE);
+  if (current->call.is_retry) return await_sync(file);
+  if (file == NULL) return wrong_file(fd, EINVAL);
+  /* A sync that is going to fail takes its time too. */
+  return file->area == AREA_DATA && report_descriptor_call("fsync", fd) == HOLD ? HOLD : await_sync(file);
 }
 
 long on_sync(void) { return await_sync(NULL); }
@@ -57,6 +81,7 @@ long on_msync(address_t address, size_t length, int flags) {
   struct path path;
   if (mapping.name[0] != '/') return 0;
   if (resolve_text(AT_FDCWD, mapping.name, 0, &path) < 0 || !path.exists) return await_sync(NULL);
+  if (report_path_call("fsync", &path, NULL) == HOLD) return HOLD;
   return await_sync(&(struct disk_file){.area = path.area, .status = path.status});
 }
 
@@ -77,10 +102,15 @@ static struct disk_file *journaled_file(int fd) {
   return file != NULL && file->area == AREA_DATA && (file->file.flags & O_ACCMODE) != O_RDONLY ? file : NULL;
 }
 
-static off_t read_length(int fd) {
-  struct stat status;
-  require(stat(real_descriptor_path(fd), &status) == 0, "read the length of a file");
-  return status.st_size;
+/* Runs a write that stops at `end`. The kernel shortens it, as it does when a disk fills up. */
+static long run_short_write(off_t end) {
+  pid_t pid = current->process->pid;
+  struct rlimit usual;
+  require(prlimit(pid, RLIMIT_FSIZE, NULL, &usual) == 0, "shorten a write");
+  require(prlimit(pid, RLIMIT_FSIZE, &(struct rlimit){end, usual.rlim_max}, NULL) == 0, "shorten a write");
+  long count = run_call();
+  require(prlimit(pid, RLIMIT_FSIZE, &usual, NULL) == 0, "shorten a write");
+  return count;
 }
 
 static long write_with_journal(int fd, size_t length, off_t offset) {
@@ -88,17 +118,21 @@ static long write_with_journal(int fd, size_t length, off_t offset) {
   if (file == NULL || length == 0) return check_space(run_call());
   if (file->file.flags & O_APPEND) offset = read_length(fd);
   else if (offset == AT_POSITION) offset = read_position(fd);
+  TRY(report_write(fd, offset, length));
+  size_t max_bytes = current->call.decision.max_bytes;
   ino_t inode = file->status.st_ino;
-  off_t end = offset + MIN(length, (size_t)(MAX_OFFSET - offset));
+  off_t end = offset + MIN(max_bytes == 0 ? length : max_bytes, (size_t)(MAX_OFFSET - offset));
   collect_stores(inode, offset, end);
+  redirty_lost_pages(inode, offset, end);
   journal_write(real_descriptor_path(fd), inode, offset, end - offset);
-  long count = confirm_change(check_space(run_call()));
+  long count = confirm_change(check_space(max_bytes == 0 ? run_call() : run_short_write(end)));
   if (count > 0) copy_written(inode, offset, offset + count);
   return count;
 }
 
 static struct resize journal_length(const char *real, ino_t inode, off_t length) {
   collect_stores(inode, length, MAX_OFFSET);
+  redirty_lost_pages(inode, length, MAX_OFFSET);
   journal_resize(real, inode, length);
   return (struct resize){inode, length};
 }
@@ -141,7 +175,10 @@ long write_to_disk(int fd, size_t length, off_t offset) {
 long on_ftruncate(int fd, off_t length) {
   struct disk_file *file = journaled_file(fd);
   struct resize resize = NO_RESIZE;
-  if (file != NULL && length >= 0) resize = journal_length(real_descriptor_path(fd), file->status.st_ino, length);
+  if (file != NULL && length >= 0) {
+    TRY(report_descriptor_call("ftruncate", fd));
+    resize = journal_length(real_descriptor_path(fd), file->status.st_ino, length);
+  }
   return end_resize(resize, INJECT(SYS_ftruncate, fd, length));
 }
 

@@ -8,6 +8,8 @@ struct disk_file {
   enum area area;
   /* The real file's status when it was opened. */
   struct stat status;
+  /* Whether a sync of the same file has failed, and this open file hasn't reported that yet. */
+  bool has_sync_error;
   /* The entries of a directory that is being read. */
   char *listing;
   size_t listing_length;

@@ -26,6 +26,12 @@ const char *own_descriptor_path(int fd) {
   return text;
 }
 
+off_t read_length(int fd) {
+  struct stat status;
+  require(stat(real_descriptor_path(fd), &status) == 0, "read the length of a file");
+  return status.st_size;
+}
+
 int open_despite_mode(const char *real, int access) {
   struct stat status;
   int fd = open(real, access | O_CLOEXEC);
@@ -55,10 +61,21 @@ void open_dirty_files_for_writing(void) {
   }
 }
 
+struct dirty_file *retain_dirty_file(struct dirty_file *file) {
+  file->references += 1;
+  return file;
+}
+
+void release_dirty_file(struct dirty_file *file) {
+  if (--file->references > 0) return;
+  REMOVE(dirty_files, file);
+  close(file->fd);
+  free(file);
+}
+
 static struct change *add_file_change(enum change_kind kind, const char *real, ino_t inode, off_t length) {
   struct change *change = add_change(kind, inode);
-  change->file = find_dirty_file(real, inode);
-  change->file->change_count += 1;
+  change->file = retain_dirty_file(find_dirty_file(real, inode));
   change->length = length;
   change->old_length = lseek(change->file->fd, 0, SEEK_END);
   return change;
@@ -95,6 +112,12 @@ void journal_resize(const char *real, ino_t inode, off_t length) {
 
 /* ---- Names ---- */
 
+const char *data_name(const char *real) {
+  if (real == NULL) return "";
+  const char *rest = real + strlen(real_directory) + strlen("/data");
+  return *rest == '\0' ? "." : rest + 1;
+}
+
 const char *backup_path(uint64_t change_number) {
   static char text[PATH_MAX + 32];
   snprintf(text, sizeof text, "%s/removed-%" PRIu64, real_directory, change_number);
@@ -130,11 +153,7 @@ static void free_change(struct change *change) {
   free(change->from);
   free(change->to);
   free(change->overwritten.bytes);
-  struct dirty_file *file = change->file;
-  if (file == NULL || --file->change_count > 0) return;
-  REMOVE(dirty_files, file);
-  close(file->fd);
-  free(file);
+  if (change->file != NULL) release_dirty_file(change->file);
 }
 
 long confirm_change(long result) {

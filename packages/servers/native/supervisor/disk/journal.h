@@ -20,8 +20,11 @@ struct dirty_file {
   struct dirty_file *next;
   ino_t inode;
   int fd;
-  size_t change_count;
+  int references;
 };
+
+struct dirty_file *retain_dirty_file(struct dirty_file *file);
+void release_dirty_file(struct dirty_file *file);
 
 /* A copy of a byte range in a file. */
 struct extent {
@@ -53,6 +56,9 @@ extern size_t change_count;
 
 #define MAX_OFFSET INT64_MAX
 
+/* The page size is fixed, so that a seed loses the same data on every architecture. */
+enum { PAGE_BYTES = 4096 };
+
 /* Call these before the change. `real` is the path to a regular file in AREA_DATA. */
 void journal_write(const char *real, ino_t inode, off_t offset, size_t length);
 void journal_resize(const char *real, ino_t inode, off_t length);
@@ -83,8 +89,14 @@ int count_backups(ino_t inode);
 /* Treats all changes as durable. */
 void clear_journal(void);
 
+/* Returns the length of the file behind one of the server's descriptors. */
+off_t read_length(int fd);
+
 /* Reads a byte range, stopping at the end of the file. The caller must free the bytes. */
 struct extent read_extent(int fd, off_t offset, off_t end);
+
+/* Returns a real path relative to /data, or an empty string for NULL. */
+const char *data_name(const char *real);
 
 /* Returns the real path of the hard link that backs up a removed file, in a static buffer. */
 const char *backup_path(uint64_t change_number);

@@ -3,9 +3,9 @@
 #include <sys/mman.h>
 
 #include "disk/journal.h"
+#include "disk/lost-pages.h"
 
-/* The page size is fixed, so that a seed loses the same stores on every architecture. */
-enum { PAGE_BYTES = 4096, BLOCK_BYTES = 64 * PAGE_BYTES };
+enum { BLOCK_BYTES = 64 * PAGE_BYTES };
 
 static struct mapped_file {
   struct mapped_file *next;
@@ -73,6 +73,7 @@ void watch_mapped_file(const char *real, ino_t inode) {
 }
 
 static void journal_page(const struct mapped_file *file, struct extent old_page) {
+  redirty_lost_pages(file->inode, old_page.offset, old_page.offset + old_page.length);
   journal_store(own_descriptor_path(file->fd), file->inode, old_page);
 }
 

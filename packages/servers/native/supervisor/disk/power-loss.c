@@ -8,14 +8,9 @@ enum { SECTOR_BYTES = 512 };
 
 /* ---- Listing ---- */
 
-/* Returns the path relative to /data, or an empty string for NULL. */
-static const char *name_of(const char *real) {
-  return real == NULL ? "" : real + strlen(real_directory) + strlen("/data/");
-}
-
 static void reply_with_change(const char *type, const char *first, const char *second, off_t length) {
   char text[3 * PATH_MAX];
-  int count = snprintf(text, sizeof text, "%s%c%s%c%s", type, '\0', name_of(first), '\0', name_of(second));
+  int count = snprintf(text, sizeof text, "%s%c%s%c%s", type, '\0', data_name(first), '\0', data_name(second));
   reply_with(RECORD_UNSYNCED, length, text, count);
 }
 

@@ -6,6 +6,7 @@
 #include "core/random.h"
 #include "core/tracee.h"
 #include "disk/disk.h"
+#include "disk/file-calls.h"
 #include "disk/journal.h"
 #include "files/status.h"
 
@@ -63,6 +64,7 @@ long on_openat(int directory_fd, address_t name, int flags, mode_t mode) {
   if (path.file != NULL) return add_descriptor(retain_file(path.file), flags);
   if (path.area == AREA_RANDOM) return add_descriptor(create_file(&RANDOM_DEVICE, sizeof(struct file), flags), flags);
   if (path.area == AREA_INVENTED) refresh_invented_file(path.virtual);
+  if (!path.exists || flags & O_TRUNC) TRY(report_path_call("open", &path, NULL));
   struct resize resize = path.exists && flags & O_TRUNC ? begin_resize(&path, 0) : NO_RESIZE;
   long fd = INJECT(SYS_openat, AT_FDCWD, lend_path(&path), flags & ~SIMULATED_FLAGS, masked(mode));
   TRY(end_resize(resize, fd));
@@ -110,6 +112,7 @@ long on_linkat(int from_fd, address_t from_name, int to_fd, address_t to_name, i
   TRY(resolve_existing(from_fd, from_name, flags & AT_SYMLINK_FOLLOW ? 0 : AT_SYMLINK_NOFOLLOW, &from));
   TRY(resolve_new(to_fd, to_name, &to));
   if (from.area != to.area) return -EXDEV;
+  TRY(report_path_call("link", &from, &to));
   TRY(result_of(link(from.real, to.real)));
   journal_creation(&to);
   return 0;
@@ -119,6 +122,7 @@ long on_unlinkat(int directory_fd, address_t name, int flags) {
   struct path path;
   TRY(resolve_existing(directory_fd, name, AT_SYMLINK_NOFOLLOW, &path));
   TRY(check_removable(&path));
+  TRY(report_path_call("unlink", &path, NULL));
   return unlink_with_journal(&path, flags);
 }
 
@@ -131,6 +135,7 @@ long on_renameat2(int from_fd, address_t from_name, int to_fd, address_t to_name
   TRY(check_removable(&from));
   TRY(check_removable(&to));
   if (flags & RENAME_NOREPLACE && to.exists) return -EEXIST;
+  TRY(report_path_call("rename", &from, &to));
   return rename_with_journal(&from, &to);
 }
 
@@ -148,6 +153,7 @@ static long resolve_writable(int directory_fd, address_t name, int flags, struct
 long on_truncate(address_t name, off_t length) {
   struct path path;
   TRY(resolve_writable(AT_FDCWD, name, 0, &path));
+  TRY(report_path_call("ftruncate", &path, NULL));
   struct resize resize = begin_resize(&path, length);
   return end_resize(resize, result_of(truncate(path.real, length)));
 }

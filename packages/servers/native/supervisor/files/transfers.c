@@ -105,10 +105,11 @@ static long send_to(struct file *file, int flags, const struct msghdr *header) {
   return write_datagram(file, chunk, total_length, header);
 }
 
-/* A short write means that the real disk is full, unless the buffers are only partly mapped. */
+/* A short write means that the real disk is full, unless barksim asked for it or the buffers are only partly mapped. */
 static long write_buffers_to_disk(int fd, off_t offset) {
   long count = write_to_disk(fd, total_length, offset);
   if (count < 0 || (size_t)count >= MIN(total_length, MAX_WRITE_BYTES)) return count;
+  if (current->call.decision.max_bytes != 0) return count;
   for (long length; total_length > 0; skip_bytes(length))
     if ((length = gather()) <= 0) return count;
   return check_space(-ENOSPC);

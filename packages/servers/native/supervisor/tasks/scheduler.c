@@ -3,6 +3,7 @@
 #include "core/call-table.h"
 #include "core/random.h"
 #include "core/tracee.h"
+#include "disk/file-calls.h"
 #include "tasks/signals.h"
 #include "tasks/watchdog.h"
 #include "time/clock.h"
@@ -24,6 +25,10 @@ uint64_t history;
 FILE *trace;
 
 static int calls_left;
+/* Whether no thread may run until REQUEST_CONTINUE. */
+static bool is_held;
+/* The thread that awaits a decision about its call, and then keeps its turn. */
+static struct thread *asking_thread;
 
 /* ---- One turn ---- */
 
@@ -85,6 +90,11 @@ static void count_call(long result) {
 static bool try_call(void) {
   long result = handle_call();
   if (current->has_ended || current->has_left) return false;
+  if (result == HOLD) {
+    is_held = true;
+    asking_thread = current;
+    return false;
+  }
   if (result == PARK) result = interrupt_call();
   if (result == PARK) {
     current->is_parked = current->call.is_retry = true;
@@ -93,7 +103,12 @@ static bool try_call(void) {
   if (result == PASS && (!current->is_at_entry || calls_left <= 0)) result = run_call();
   if (result != PASS) set_result(result);
   if (result != RESTART) count_call(result);
+  is_held = current->call.decision.holds_after;
   leave_call(current);
+  if (is_held) {
+    reply(RECORD_CALL_ENDED, current->id);
+    return false;
+  }
   /* A call passed to the kernel must complete before another thread runs. */
   return result == PASS || result == RESTART || (calls_left > 0 && choose(PREEMPTION_ODDS) != 0);
 }
@@ -159,8 +174,18 @@ static int64_t come_to_rest(int64_t wake_nanos) {
   return wake_nanos;
 }
 
+void release_server(const char *decision) {
+  is_held = false;
+  if (decision == NULL) asking_thread = NULL;
+  if (asking_thread != NULL) decide_call(&asking_thread->call, decision);
+}
+
 int64_t run_server(const struct request *request) {
-  for (calls_left = MAX_CALLS_PER_REQUEST; !processes->has_ended;) {
+  struct thread *interrupted = asking_thread;
+  asking_thread = NULL;
+  if (interrupted == NULL) calls_left = MAX_CALLS_PER_REQUEST;
+  else give_turn(interrupted, request);
+  while (!processes->has_ended && !is_held) {
     if (calls_left <= 0) return shared->now_nanos;
     sweep_threads();
     fire_timers();

@@ -12,5 +12,8 @@ extern FILE *trace;
 /* Runs threads until all are blocked or the main process exits. Returns when the server next needs to wake up. */
 int64_t run_server(const struct request *request);
 
+/* Lets a held server run again. `decision` is the payload of REQUEST_CONTINUE, or NULL if the server was killed. */
+void release_server(const char *decision);
+
 /* Records the call at which the current thread has stopped. */
 void enter_call(void);

@@ -14,6 +14,8 @@ enum outcome {
   PASS,
   /* The thread runs its signal handlers and then repeats the call. */
   RESTART,
+  /* The whole server waits for barksim's decision, and the handler then runs again. See disk/file-calls.h. */
+  HOLD,
 };
 
 /* The effect of a signal handler on a parked call. */
@@ -30,6 +32,17 @@ struct sync_scope {
   uint64_t last_entry, last_write;
   /* The file whose writes and resizes are covered, or 0 for all files. */
   ino_t inode;
+};
+
+/* What barksim has decided about a call that changes a file. */
+struct decision {
+  bool is_made;
+  /* The errno that the call fails with, or 0. */
+  int error;
+  /* The number of bytes after which a write stops short, or 0. */
+  size_t max_bytes;
+  /* Whether the server is held once the call has finished, so that barksim can kill it there. */
+  bool holds_after;
 };
 
 /* The call that a thread is in. All fields are reset for each call. */
@@ -54,6 +67,7 @@ struct call {
   /* The number of bytes transferred by earlier attempts. */
   size_t progress;
   struct sync_scope sync_scope;
+  struct decision decision;
   /* State used by wake conditions. The call owns `polled` and holds a reference to `file`. */
   struct file *file;
   int events;

@@ -14,7 +14,7 @@ import {
   type FaultTargets,
 } from '@barksim/authoring/internal';
 import { MILLISECOND, SECOND, type FaultKind, type Plan } from '@barksim/sim-core';
-import { profileOf } from '../../profile/learn-profile.ts';
+import { profileOf, type ServiceProfile } from '../../profile/learn-profile.ts';
 import type { FaultNeeds } from '../../workload/draw-workload.ts';
 import { TEST_NODE } from '../../workload/planned-steps.ts';
 import { PROXY_ANSWERS } from '../effects/connection-proxy.ts';
@@ -36,12 +36,7 @@ const FOCUSED_KINDS: readonly FaultKind[] = [
   'lost-member',
 ];
 /** Fault kinds to skip if all servers are Linux programs, because they would only affect the test's own client. */
-const CLIENT_KINDS: readonly string[] = [
-  'call-fault',
-  'start-date',
-  'idle-drop',
-  ...PROCESS_FAULTS.map(({ kind }) => kind),
-];
+const CLIENT_KINDS: readonly string[] = ['start-date', 'idle-drop', ...PROCESS_FAULTS.map(({ kind }) => kind)];
 
 /** The minimum length of the fault period for a cluster of Linux programs, in election timeouts. */
 const MIN_TIMEOUTS = 10;
@@ -77,6 +72,8 @@ export class ServiceFaults implements FaultSteering {
       replicated,
       memberGroups: findMemberGroups(replicated, traffic, cluster),
       areBlackBoxes: cluster.hasOnlyBlackBoxes,
+      hasFileCalls:
+        cluster.hasOnlyBlackBoxes && this.#faults.draws('call-fault') && profile.calls.some(isServerFileCall),
       peers: findPeers(this.#faults, contacts, cluster),
       longTimers: profile.longTimers,
       testGroup: TEST_NODE,
@@ -104,6 +101,7 @@ export class ServiceFaults implements FaultSteering {
     // Swarm testing picks delays much shorter than an election timeout. Leave `slow-link` to triggers, which scale
     // their delays to the timeout.
     if (kind === 'slow-link') return profileOf(this.#scenario).electionMicros === undefined;
+    if (kind === 'call-fault') return targets.areBlackBoxes !== true || targets.hasFileCalls === true;
     return !FOCUSED_KINDS.includes(kind) && !(targets.areBlackBoxes === true && CLIENT_KINDS.includes(kind));
   }
 
@@ -146,4 +144,9 @@ export class ServiceFaults implements FaultSteering {
   #hasOutages({ dependencies = [] }: Partial<FaultTargets>): boolean {
     return this.#faults.draws('refused-connections') && dependencies.length > 0;
   }
+}
+
+/** Whether a server changes a file during the workload. */
+function isServerFileCall({ medium, group, times }: ServiceProfile['calls'][number]): boolean {
+  return medium === 'file' && group !== TEST_NODE && times.some((time) => time > 0);
 }

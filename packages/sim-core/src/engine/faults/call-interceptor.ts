@@ -17,7 +17,7 @@ import type { CallFaultFact } from '../../trace/facts.ts';
 import { describeSurvivors } from '../../values/survivors.ts';
 import { standsFor } from '../../trace/masked-names.ts';
 import { StopSignal } from '../handlers/exit-signal.ts';
-import { endOutage, losePower, pauseNode, resumeNode, type WithSurvivors } from '../node/node-life.ts';
+import { endOutage, killProcess, losePower, pauseNode, resumeNode, type WithSurvivors } from '../node/node-life.ts';
 import type { SimNode } from '../node/sim-node.ts';
 import type { World } from '../world.ts';
 
@@ -41,13 +41,15 @@ export interface CallTarget {
   previousMicros?: Micros | undefined;
 }
 
-/** An effect that ends later: a pause, an outage, slowed syncs or a delayed call. */
+/** An effect that ends later: a pause, an outage, slowed syncs, a delayed call or the wait for a restart. */
 export interface Effect {
   readonly id: number;
   readonly position: number;
   readonly node: NodeId;
   /** Set while a `crash-callee` fault is slowing the syncs of `node`, before cutting its power. */
   readonly holdsSyncs?: true;
+  /** For a fault with `restartAfterMicros`, the node's `bootCount` when its call was hit. */
+  readonly failedBoot?: number;
   /** For a `hold` fault, the kind of call that must start before the delayed call can continue. */
   readonly awaits?: string;
   readonly message?: { readonly to: NodeId; readonly code: number; readonly payload: Typed };
@@ -85,8 +87,9 @@ export class CallInterceptor {
   interceptCall(node: SimNode, call: Call): Interference | undefined {
     const position = this.#count(node, call);
     if (position === undefined) return undefined;
-    const { action, code, awaits = call.kind } = this.#faultAt(position);
+    const { action, code, awaits = call.kind, restartAfterMicros } = this.#faultAt(position);
     if (!stopsCaller(action)) this.#recordHit(position, node, call);
+    if (restartAfterMicros !== undefined) this.#addEffect({ position, node: node.id, failedBoot: node.bootCount });
     const held = action === 'crash-callee' ? this.#holdSyncs(position, call.callee!) : undefined;
     return {
       action,
@@ -223,8 +226,17 @@ export class CallInterceptor {
     const { action } = this.#faultAt(effect.position);
     if (message !== undefined) world.network.transmit(world.nowMicros, node, message.to, message.code, message.payload);
     else if (effect.holdsSyncs === true) world.nodes[node]!.disk.heldSyncMicros -= HELD_SYNC_MICROS;
+    else if (effect.failedBoot !== undefined) this.#restart(world.nodes[node]!, effect.failedBoot);
     else if (action === 'pause') resumeNode(world.nodes[node]!, world);
     else if (stopsCaller(action) || action === 'crash-callee') endOutage(world.nodes[node]!, world);
+  }
+
+  /** Restarts a process as its operator would after a disk error, unless it has stopped by itself. */
+  #restart(node: SimNode, failedBoot: number): void {
+    if (!node.isUp || node.bootCount !== failedBoot) return;
+    this.#world.tracer?.within('note', { node: node.name, data: 'is restarted because of its disk error' });
+    killProcess(node, this.#world);
+    endOutage(node, this.#world);
   }
 
   #faultAt(position: number): CallFault {
@@ -233,8 +245,8 @@ export class CallInterceptor {
 
   /** Returns the duration of an effect that starts now, capped at the end of its fault. */
   #durationOf(position: number): Micros {
-    const { durationMicros, until = Infinity } = this.#faultAt(position);
-    return Math.min(durationMicros ?? 0, until - this.#world.nowMicros);
+    const { durationMicros = 0, restartAfterMicros, until = Infinity } = this.#faultAt(position);
+    return Math.min(restartAfterMicros ?? durationMicros, until - this.#world.nowMicros);
   }
 
   #recordHit(position: number, { name }: SimNode, call: Call): void {
@@ -334,6 +346,11 @@ export interface CallFault extends FaultWindow, WithSurvivors {
   readonly count?: number;
   /** How long the delay, pause or outage lasts. Default: 0. */
   readonly durationMicros?: Micros;
+  /**
+   * For `fail` and `cut-write`, restarts the caller this long after the call, or when the fault ends. Many storage
+   * engines refuse all writes after a disk error until they are restarted. Default: no restart.
+   */
+  readonly restartAfterMicros?: Micros;
   /** For the `answer` action, the error status that the caller gets instead of a real reply. */
   readonly code?: number;
   /** For the `hold` action, the kind of call to wait for before continuing. Default: another call of the same kind. */

@@ -1,0 +1,45 @@
+#include "disk/file-calls.h"
+
+#include "disk/journal.h"
+
+bool reports_file_calls;
+
+static bool must_report(void) {
+  return reports_file_calls && !current->call.decision.is_made && !current->call.is_retry;
+}
+
+static long report(const char *name, const char *real, const char *new_real, const char *numbers) {
+  char text[3 * PATH_MAX];
+  const char *first = data_name(real), *second = data_name(new_real);
+  int count = snprintf(text, sizeof text, "%s%c%s%c%s%c%s", name, '\0', first, '\0', second, '\0', numbers);
+  reply_with(RECORD_FILE_CALL, current->id, text, count);
+  return HOLD;
+}
+
+long report_path_call(const char *name, const struct path *path, const struct path *new_path) {
+  if (path->area != AREA_DATA || !must_report()) return -current->call.decision.error;
+  return report(name, path->real, new_path == NULL ? NULL : new_path->real, "");
+}
+
+static long report_open_file(const char *name, int fd, const char *numbers) {
+  if (!must_report()) return -current->call.decision.error;
+  char real[PATH_MAX] = "";
+  require(readlink(real_descriptor_path(fd), real, sizeof real - 1) > 0, "find the name of a file");
+  return report(name, real, NULL, numbers);
+}
+
+long report_descriptor_call(const char *name, int fd) { return report_open_file(name, fd, ""); }
+
+long report_write(int fd, off_t offset, size_t length) {
+  char numbers[64] = "";
+  if (must_report()) snprintf(numbers, sizeof numbers, "%zu %ld %ld", length, offset, read_length(fd));
+  return report_open_file("write", fd, numbers);
+}
+
+void decide_call(struct call *call, const char *text) {
+  struct decision *decision = &call->decision;
+  int holds_after;
+  if (sscanf(text, "%d %zu %d", &decision->error, &decision->max_bytes, &holds_after) != 3) return;
+  decision->is_made = true;
+  decision->holds_after = holds_after;
+}

@@ -1,0 +1,21 @@
+/*
+ * Lets barksim decide what happens to each call that changes /data. The server is held while barksim decides, and no
+ * virtual time passes, so a call that goes ahead has the same result as one that wasn't reported.
+ */
+#pragma once
+
+#include "files/paths.h"
+
+/* Whether calls are reported in this request. */
+extern bool reports_file_calls;
+
+/*
+ * Call these before changing anything. They return HOLD until barksim has decided, and the handler then runs again.
+ * After that, they return 0 or the error that the call must fail with. `new_path` is for renames and links.
+ */
+long report_path_call(const char *name, const struct path *path, const struct path *new_path);
+long report_descriptor_call(const char *name, int fd);
+long report_write(int fd, off_t offset, size_t length);
+
+/* Applies the payload of REQUEST_CONTINUE to the held call. */
+void decide_call(struct call *call, const char *decision);
