@@ -17,7 +17,7 @@ import {
   type Scenario,
   type TimerId,
 } from '@barksim/sim-core';
-import { nameRoute, OpenRun } from '@barksim/sim-core/internal';
+import { FILE_METHODS, fileCallOf, nameRoute, OpenRun } from '@barksim/sim-core/internal';
 import type { Cluster } from './cluster.ts';
 import type { ActivityProfile, ProfiledCall } from './random-faults/profile.ts';
 
@@ -148,11 +148,23 @@ class ActivityRecorder {
       return {
         ...(reportsCalls
           ? { probe: forward(host.probe as RuntimeProbe, (name) => probeOverrides[name]) }
-          : { ...observeTimers(host, watchTimer), disk: forward(host.disk, () => void this.#diskUsers.add(group)) }),
+          : { ...observeTimers(host, watchTimer), disk: this.#observeDisk(host, group, noteCall) }),
         ...this.#observeUse(host, reportsCalls ? undefined : noteCall),
       };
     });
     return { ...node, program };
+  }
+
+  #observeDisk({ disk }: Host, group: string, noteCall: (call: Call) => undefined): Host['disk'] {
+    const file = (name: string) =>
+      forward(disk.file(name), (member) => {
+        const method = FILE_METHODS.find((each) => each === member);
+        return method && noteCall(fileCallOf(method, name));
+      });
+    return forward(disk, (member) => {
+      this.#diskUsers.add(group);
+      return member === 'file' ? file : undefined;
+    });
   }
 
   #observeUse(host: Host, noteCall: ((call: Call) => void) | undefined): Partial<Host> {

@@ -1,6 +1,6 @@
 /** Describes the writes that a state machine or real server lost in a power failure. */
 import { groupBy } from '@barksim/checkers/internal';
-import type { LostWrite } from '@barksim/sim-core';
+import type { LostWrite, LostWritesFact } from '@barksim/sim-core';
 import { changesBetween } from './short-texts.ts';
 import { describeEntryChange } from './file-text.ts';
 import { formatPath } from './paths.ts';
@@ -9,9 +9,12 @@ import { describeValue } from './short-values.ts';
 const MAX_PARTS = 3;
 
 /** Returns text such as `loses unsynced writes: 12 bytes of wal`. Repeated writes to a file are combined. */
-export function describeLostWrites(writes: readonly LostWrite[]): string {
+export function describeLostWrites({ writes, lastCalls }: Omit<LostWritesFact, 'type'>): string {
+  const calls = `these file operations: ${lastCalls?.join(', ')}`;
+  if (writes.length === 0 && lastCalls !== undefined) return `stops after ${calls}`;
   const folded = groupBy(writes, (write) => ('bytes' in write ? `${write.type} ${write.name}` : describeWrite(write)));
-  return `loses unsynced writes: ${Array.from(folded.values(), describeAlike).join('; ')}`;
+  const loss = `loses unsynced writes: ${Array.from(folded.values(), describeAlike).join('; ')}`;
+  return lastCalls === undefined ? loss : `${loss}. It stopped after ${calls}`;
 }
 
 function describeAlike(writes: readonly LostWrite[]): string {

@@ -152,7 +152,7 @@ function wordLine(line: TraceLine, style: LineStyle): Wording {
     case 'sync-failed':
       return [[node, palette.bad('sync failed: its writes are lost')]];
     case 'lost-writes':
-      return [[node, palette.bad(describeLostWrites((line.fact as LostWritesFact | undefined)?.writes ?? []))]];
+      return [[node, palette.bad(describeLostWrites((line.fact as LostWritesFact | undefined) ?? { writes: [] }))]];
     case 'violation':
       return [[`violation of ${type}`]];
     default:

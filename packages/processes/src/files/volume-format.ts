@@ -15,7 +15,7 @@ export interface Inode extends FileTimes {
   readonly createdMillis: number;
   /** The path that a symbolic link points to. */
   readonly target?: string;
-  /** The `version` of the table in which the inode was last created, linked, renamed or given new attributes. */
+  /** The `version` of the table in which the inode's names or attributes, or a directory's entries, last changed. */
   readonly changedInVersion?: number;
 }
 

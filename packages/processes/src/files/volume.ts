@@ -145,11 +145,11 @@ export class Volume {
     return this.#use(syscall, name, (disk) => disk.cell<Table>(TABLE_CELL).read() ?? this.#firstTable);
   }
 
-  /** Saves the metadata. A sync of the `changed` inode will cover this version of it. */
-  #save(syscall: string, name: string, table: Table, changed?: number): void {
+  /** Saves the metadata. A sync of any of the `changed` inodes will cover this version of it. */
+  #save(syscall: string, name: string, table: Table, changed: readonly number[] = []): void {
     const version = table.version + 1;
     const inodes = { ...table.inodes };
-    if (changed !== undefined) inodes[changed] = { ...inodes[changed]!, changedInVersion: version };
+    for (const inode of changed) if (inode in inodes) inodes[inode] = { ...inodes[inode]!, changedInVersion: version };
     for (const [inode, modifiedMillis] of this.#shared.writtenMillis)
       if (inodes[inode] !== undefined)
         inodes[inode] = { ...inodes[inode], modifiedMillis, changedMillis: modifiedMillis };
@@ -323,7 +323,7 @@ export class Volume {
     const number = this.#findFreeInode(syscall, name, table);
     const inodes = { ...table.inodes, [number]: inode };
     const names = { ...table.names, [place.path]: number };
-    this.#save(syscall, name, { ...table, nextInode: number + 1, inodes, names }, number);
+    this.#save(syscall, name, { ...table, nextInode: number + 1, inodes, names }, [number, parentOf(place, table)]);
     return number;
   }
 
@@ -346,7 +346,10 @@ export class Volume {
     if (table.inodes[inode]?.type === 'directory') throw fileError('EPERM', 'link', { path: from, dest: to });
     if (target.inode !== undefined) throw fileError('EEXIST', 'link', { path: from, dest: to });
     this.#checkParent('link', to, target.path, table);
-    this.#save('link', from, { ...table, names: { ...table.names, [target.path]: inode } }, inode);
+    this.#save('link', from, { ...table, names: { ...table.names, [target.path]: inode } }, [
+      inode,
+      parentOf(target, table),
+    ]);
   }
 
   rename(from: string, to: string): void {
@@ -375,7 +378,8 @@ export class Volume {
       if (isMoved) names[target.path + name.slice(source.path.length)] = inode;
       else if (name !== target.path) names[name] = inode;
     }
-    this.#save('rename', from, this.#dropIfUnlinked({ ...table, names }, target.inode), source.inode);
+    const changed = [source.inode, parentOf(source, table), parentOf(target, table)];
+    this.#save('rename', from, this.#dropIfUnlinked({ ...table, names }, target.inode), changed);
   }
 
   /** Unlinks a file or removes an empty directory. */
@@ -394,8 +398,10 @@ export class Volume {
     if (isDirectory !== (syscall === 'rmdir'))
       throw fileError(isDirectory ? 'EISDIR' : 'ENOTDIR', syscall, { path: name });
     const { [target]: _removed, ...names } = table.names;
-    const after = this.#dropIfUnlinked({ ...table, names }, inode);
-    this.#save(syscall, name, after, inode in after.inodes ? inode : undefined);
+    this.#save(syscall, name, this.#dropIfUnlinked({ ...table, names }, inode), [
+      inode,
+      parentOf({ path: target }, table),
+    ]);
   }
 
   /** Returns the names in a directory, sorted. */
@@ -418,7 +424,7 @@ export class Volume {
     if (inode === undefined) return;
     if (attributes.modifiedMillis !== undefined) this.#shared.writtenMillis.delete(number);
     const changed = { ...inode, ...attributes, changedMillis: this.#nowMillis() };
-    this.#save(syscall, `inode ${number}`, { ...table, inodes: { ...table.inodes, [number]: changed } }, number);
+    this.#save(syscall, `inode ${number}`, { ...table, inodes: { ...table.inodes, [number]: changed } }, [number]);
     this.#reportContent(number);
   }
 
@@ -465,16 +471,15 @@ export class Volume {
   // Syncs.
 
   /**
-   * Hands the changes that a sync of this inode covers to the disk, and `GuestSyncs` can then wait for them. For a
-   * directory, these are all directory changes. For a file, they are its contents, and the directory changes up to its
-   * own last one.
+   * Hands the changes that a sync of this inode covers to the disk, and `GuestSyncs` can then wait for them. These
+   * are its contents, and all directory changes up to the last one that concerns it.
    */
-  writeBack(opened: number, type: FileType): void {
+  writeBack(opened: number): void {
     const { inodes, names } = this.#table('fsync');
     // A project file moves to a new inode when it is first modified, maybe through another descriptor.
     const inode = opened < 0 ? (names[this.#packageFiles[-1 - opened]!] ?? opened) : opened;
     this.#pageCache.writeBackFile(fileOfInode(inode));
-    this.#writeBackEntries(type === 'directory' ? Infinity : (inodes[inode]?.changedInVersion ?? 0));
+    this.#writeBackEntries(inodes[inode]?.changedInVersion ?? 0);
   }
 
   #reclaimSpace(): void {
@@ -515,6 +520,10 @@ export class Volume {
   countFailedSyncs(inode: number): number {
     return this.#shared.failedSyncCounts.get(inode) ?? 0;
   }
+}
+
+function parentOf(place: Pick<Place, 'path'>, { names }: Table): number {
+  return names[path.posix.dirname(place.path)]!;
 }
 
 function childrenOf(directory: string, names: Table['names']): string[] {

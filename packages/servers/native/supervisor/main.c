@@ -11,6 +11,7 @@
 #include "core/machine.h"
 #include "core/random.h"
 #include "core/tracee.h"
+#include "disk/bit-rot.h"
 #include "disk/disk.h"
 #include "disk/file-calls.h"
 #include "disk/journal.h"
@@ -90,6 +91,7 @@ static void carry_out(const struct request *request, const char *bytes) {
     case REQUEST_LOSE_POWER: return lose_power(bytes, request->length, request->argument);
     case REQUEST_DATAGRAM: return receive_datagram(request->argument, bytes, request->length);
     case REQUEST_CONTINUE: return release_server(bytes);
+    case REQUEST_FLIP_BIT: return flip_bit(bytes, request->argument);
     default: fail(RECORD_FAILED, 0, "the supervisor received the unknown request %d", request->operation);
   }
 }

@@ -55,6 +55,8 @@ enum operation {
    * is "ERRNO MAX_BYTES HOLDS_AFTER", with 0 for each that doesn't apply (see `struct decision`).
    */
   REQUEST_CONTINUE,
+  /* Flips a bit in a file whose name starts with the payload. `argument` is the seed. */
+  REQUEST_FLIP_BIT,
 };
 
 /* Only writes can survive in part. A directory entry change can only be kept if all earlier ones are kept too. */
@@ -148,6 +150,8 @@ enum record_kind {
   RECORD_FILE_CALL,
   /* Thread `value` has finished a call with HOLDS_AFTER. Input is queued, but nothing runs until REQUEST_CONTINUE. */
   RECORD_CALL_ENDED,
+  /* REQUEST_FLIP_BIT has found data to corrupt. */
+  RECORD_FLIPPED,
 };
 
 /* A record header, followed by `length` bytes of payload. */

@@ -2,9 +2,11 @@
 import os from 'node:os';
 import type { DeviceHost } from '@barksim/services/internal';
 import type { Exchange } from '../supervised/server-link.ts';
+import { FileCallHistory } from './file-call-history.ts';
 import { joinReplies, NO_CLOCK, type CallDecision, type ServerReply } from '../supervised/supervisor-messages.ts';
 
 export class ServerFileCalls {
+  readonly history = new FileCallHistory();
   readonly #exchange: Exchange;
   readonly #host: DeviceHost;
   /** The faults that will stop the server once a thread's call has finished, by thread id. */
@@ -34,11 +36,14 @@ export class ServerFileCalls {
   stopIfDue(): void {
     const stop = this.#stops.get(this.#heldThread!);
     this.#heldThread = undefined;
+    this.history.isInterrupted = true;
     stop?.();
+    this.history.isInterrupted = false;
   }
 
   #decide({ thread, ...call }: NonNullable<ServerReply['fileCall']>): CallDecision | undefined {
     const { error, stop } = this.#host.beginFileCall(call);
+    this.history.add(call, error);
     if (stop !== undefined) {
       this.#stops.set(thread, stop);
       return { holdsAfter: true };

@@ -5,8 +5,8 @@ import type { Exchange } from './server-link.ts';
 import { NO_CLOCK } from './supervisor-messages.ts';
 
 /** Applies simulated disk faults, including power loss, to a real server's files during one boot. */
-export function withDiskFaults(exchange: Exchange, probe: RuntimeProbe): Exchange {
-  const syncs = probe.attachFiles(filesBehind(exchange));
+export function withDiskFaults(exchange: Exchange, probe: RuntimeProbe, history?: ExternalFiles['history']): Exchange {
+  const syncs = probe.attachFiles({ ...filesBehind(exchange), ...(history && { history }) });
   return (request) => {
     const syncLies = syncs.drawLie();
     // Syncs can be instant during boot.
@@ -28,6 +28,12 @@ function filesBehind(exchange: Exchange): ExternalFiles {
     losePower(outcomes, seed) {
       const bytes = Buffer.from(outcomes).toString('latin1');
       exchange({ operation: 'lose-power', argument: seed, bytes, ...NO_CLOCK });
+    },
+    flipBit(prefix, seed) {
+      const bytes = Buffer.from(prefix).toString('latin1');
+      return (
+        exchange({ operation: 'flip-bit', argument: seed, bytes, isDeferred: true, ...NO_CLOCK }).hasFlipped === true
+      );
     },
     wipe: () => void exchange({ operation: 'kill', restoresImage: true, ...NO_CLOCK }),
   };

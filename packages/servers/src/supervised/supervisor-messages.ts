@@ -18,6 +18,7 @@ const OPERATIONS = [
   'lose-power',
   'datagram',
   'continue',
+  'flip-bit',
 ] as const;
 /** The types of records in a reply, in the order of `enum record_kind` in protocol.h. */
 const RECORD_KINDS = [
@@ -46,6 +47,7 @@ const RECORD_KINDS = [
   'resets',
   'file-call',
   'call-ended',
+  'flipped',
 ] as const;
 const REQUEST_BYTES = 48;
 const RECORD_BYTES = 16;
@@ -72,7 +74,7 @@ export interface ServerRequest extends ServerClock {
    * connection, or to the main process if this is omitted.
    */
   readonly connection?: number | undefined;
-  /** The seed for `boot` or `lose-power`, the signal number, or the port for `datagram`. */
+  /** The seed for `boot`, `lose-power` or `flip-bit`, the signal number, or the port for `datagram`. */
   readonly argument?: number | undefined;
   /** The payload, as a Latin-1 string. */
   readonly bytes?: string | undefined;
@@ -151,6 +153,8 @@ export interface ServerReply {
   fileCall?: (FileCall & { readonly thread: number }) | undefined;
   /** The thread that has just finished a call with `holdsAfter`. The server is held until a `continue` request. */
   heldThread?: number;
+  /** Set if a `flip-bit` request found data to corrupt. */
+  hasFlipped?: true;
 }
 
 /** One event that the supervisor reports, such as data sent or a port opened. A reply is a series of these. */
@@ -236,6 +240,7 @@ export function addRecord(reply: ServerReply, { kind, value, bytes }: Supervisor
   else if (kind === 'unsynced') (reply.unsynced ??= []).push(decodeChange(bytes, value));
   else if (kind === 'file-call') reply.fileCall = { thread: value, ...decodeFileCall(bytes) };
   else if (kind === 'call-ended') reply.heldThread = value;
+  else if (kind === 'flipped') reply.hasFlipped = true;
   else if (kind === 'exited') reply.exit = { code: exitCodeOf(value), log: readLog() };
 }
 

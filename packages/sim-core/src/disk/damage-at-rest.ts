@@ -26,14 +26,18 @@ export interface Places {
   readonly filePrefix?: string;
 }
 
+function withDefaults(places: Places): Places {
+  const hasPrefix = (places.cellPrefix ?? places.logPrefix ?? places.filePrefix) !== undefined;
+  return hasPrefix ? places : { cellPrefix: '', logPrefix: '', filePrefix: '' };
+}
+
 /** Picks a random item on the disk whose name matches `places`. Skips logs and files without durable data. */
 function pickData(
   disk: SimDisk,
   places: Places,
   stream: RandomStream,
 ): { cell?: SimCell; log?: SimLog; file?: SimFile } {
-  const byDefault = (places.cellPrefix ?? places.logPrefix ?? places.filePrefix) === undefined ? '' : undefined;
-  const { cellPrefix = byDefault, logPrefix = byDefault, filePrefix = byDefault } = places;
+  const { cellPrefix, logPrefix, filePrefix } = withDefaults(places);
   const isIn = (prefix: string | undefined, name: string): boolean => prefix !== undefined && name.startsWith(prefix);
   const cells = cellPrefix === undefined ? [] : disk.cellsWithPrefix(cellPrefix);
   const logs = disk
@@ -70,6 +74,10 @@ export function flipBit(
   label: string,
   stream: RandomStream,
 ): boolean {
+  if (disk.external !== null) {
+    const { filePrefix } = withDefaults(places);
+    return filePrefix !== undefined && disk.external.files.flipBit(filePrefix, stream.next() >>> 0);
+  }
   const { cell, log, file } = pickData(disk, places, stream);
   cell?.damage({ label, value: undefined, code: 'ECORRUPT' });
   if (log !== undefined) {

@@ -1,9 +1,10 @@
 /**
  * Applies faults to a program's individual reads and writes: I/O errors, misdirected reads and a full disk. Reads made
- * by checks are unaffected. A healthy disk bypasses this class.
+ * by checks are unaffected. A healthy disk only uses `admitFileCall`.
  */
 import { estimateBytes } from '../plain-data/estimate-bytes.ts';
 import type { RandomStream } from '../random/stream.ts';
+import type { FileMethod } from '../values/calls.ts';
 import { SECTOR_BYTES } from './damage.ts';
 import type { DiskConditions, OperationChance } from './disk-conditions.ts';
 import { DiskError } from './disk-error.ts';
@@ -65,6 +66,15 @@ export class DiskGate {
     if (addedBytes <= freeBytes) return;
     this.#owner.hadEffect('disk-full');
     throw new DiskError('ENOSPC', 'write', file.subject, freeBytes);
+  }
+
+  /** Applies any `call-fault` to a state machine's file operation. Throws DiskError if it fails. */
+  admitFileCall(method: FileMethod, file: SimFile): void {
+    const interference = this.#owner.beginFileCall(method, file.name);
+    if (interference?.action === 'fail') throw new DiskError('EIO', 'write', file.subject);
+    if (interference?.action === 'cut-write') throw new DiskError('ENOSPC', 'write', file.subject, 0);
+    // The node only stops once its handler has returned.
+    interference?.stopCaller();
   }
 
   /** Decides whether any fault hits an operation. Each matching fault uses a random number, even if another has hit. */

@@ -16,6 +16,15 @@ export interface ExternalFiles {
   listUnsynced(): readonly UnsyncedChange[];
   /** Keeps, drops or tears each unsynced change, as given by `outcomes`. `seed` picks the surviving sectors. */
   losePower(outcomes: readonly Survival[], seed: number): void;
+  /** Flips a bit in a file whose name starts with `prefix`. Returns false if no such file has data. */
+  flipBit(prefix: string, seed: number): boolean;
+  /** The program's recent file operations, if barksim sees them. */
+  readonly history?: {
+    /** Whether a fault stopped the program right after the last one. */
+    readonly isInterrupted: boolean;
+    /** Describes the last few, oldest first. */
+    describe(): string[];
+  };
   /** Stops the program and restores the files it originally started with. */
   wipe(): void;
 }
@@ -35,12 +44,12 @@ interface FaultyDisk {
 }
 
 export class ExternalDisk implements ExternalSyncs {
-  readonly #files: ExternalFiles;
+  readonly files: ExternalFiles;
   readonly #disk: FaultyDisk;
   readonly #owner: DiskOwner;
 
   constructor(files: ExternalFiles, disk: FaultyDisk, owner: DiskOwner) {
-    this.#files = files;
+    this.files = files;
     this.#disk = disk;
     this.#owner = owner;
   }
@@ -57,13 +66,9 @@ export class ExternalDisk implements ExternalSyncs {
     return this.#disk.conditions !== null && drawLie(this.#disk.conditions, this.#owner);
   }
 
-  wipe(): void {
-    this.#files.wipe();
-  }
-
   /** Simulates a power loss and returns a summary of the lost changes. */
   losePower(survives: Survivors = 'nothing'): UnsyncedChange[] {
-    const changes = this.#files.listUnsynced();
+    const changes = this.files.listUnsynced();
     if (changes.length === 0) return [];
     const conditions = this.#disk.conditions ?? new DiskConditions();
     const stream = this.#owner.stream('power-loss');
@@ -73,7 +78,7 @@ export class ExternalDisk implements ExternalSyncs {
         : drawSurvivals(changes.map(toChange), survives, stream);
     const count = (outcome: Survival): number => outcomes.filter((each) => each === outcome).length;
     if (survives === 'nothing') countEffects({ kept: count(KEPT), torn: count(TORN) }, conditions, this.#owner);
-    this.#files.losePower(outcomes, stream.next() >>> 0);
+    this.files.losePower(outcomes, stream.next() >>> 0);
     return summarize(changes, outcomes);
   }
 }

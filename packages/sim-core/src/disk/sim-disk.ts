@@ -372,7 +372,7 @@ export class SimDisk implements Disk {
   wipe(): void {
     this.#usedBytes = -1;
     for (const stored of this.#allStored()) stored.wipe();
-    this.external?.wipe();
+    this.external?.files.wipe();
     this.#pageCache?.clear();
     this.#pending.clear();
     this.durableCount = this.writtenCount;

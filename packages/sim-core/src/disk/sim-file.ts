@@ -64,6 +64,7 @@ export class SimFile implements File {
     if (!(bytes instanceof Uint8Array))
       throw new RangeError(`${this.subject}: cannot write a value of type ${typeof bytes}; expected a Uint8Array`);
     this.#check(offset, bytes.length);
+    this.#disk.gate.admitFileCall('write', this);
     if (this.#disk.conditions !== null)
       this.#disk.admitWrite(this, Math.max(0, offset + bytes.length - this.#cached.length));
     // Not `slice`, which doesn't copy a Buffer.
@@ -76,6 +77,7 @@ export class SimFile implements File {
 
   truncate(length: number): void {
     this.#check(length, 0);
+    this.#disk.gate.admitFileCall('truncate', this);
     if (this.#disk.conditions !== null) this.#disk.admitWrite(this, Math.max(0, length - this.#cached.length));
     if (!this.#cached.exists) this.#disk.noteFileCreated(this);
     this.#cached.resize(length);
@@ -85,6 +87,7 @@ export class SimFile implements File {
 
   remove(): void {
     if (!this.#cached.exists) return;
+    this.#disk.gate.admitFileCall('remove', this);
     if (this.#disk.conditions !== null) this.#disk.admitWrite(this, 0);
     this.#cached.clear();
     this.#patches = null;

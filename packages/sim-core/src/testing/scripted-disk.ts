@@ -22,6 +22,7 @@ export class ScriptedDisk implements Disk {
       isSeenByProgram: () => true,
       stream: (kind: string) => streams.stream(kind),
       hadEffect: () => undefined,
+      beginFileCall: () => undefined,
     };
     this.#disk = new SimDisk(owner, { syncMinMicros: 1, syncMaxMicros: 1 }, streams.stream('disk'));
   }

@@ -67,6 +67,8 @@ export type LostWrite =
 export interface LostWritesFact {
   readonly type: 'lost-writes';
   readonly writes: readonly LostWrite[];
+  /** A Linux program's last file operations, oldest first. They are also listed if a fault interrupted them. */
+  readonly lastCalls?: readonly string[];
 }
 
 /** Identifies the replicated log entry that a violation is about. */

@@ -1,6 +1,6 @@
 /**
- * A call is any interaction that a node starts with the outside world: a request or file operation for a process, or a
- * message for a state machine. A `call-fault` targets one kind of call.
+ * A call is any interaction that a node starts with the outside world: a file operation, a process's request, or a state
+ * machine's message. A `call-fault` targets one kind of call.
  */
 import type { NodeId } from './ids.ts';
 import type { Micros } from './time.ts';
@@ -47,6 +47,15 @@ export interface Call {
   readonly uploadBytes?: number;
   /** Whether the call is known to be read-only, which makes it a low-priority fault target. Slow to compute. */
   readonly isRead?: () => boolean;
+}
+
+/** The methods that change a state machine's file. */
+export const FILE_METHODS = ['write', 'truncate', 'remove'] as const;
+export type FileMethod = (typeof FILE_METHODS)[number];
+
+/** Describes a state machine's file operation. Files whose names only differ in their numbers share a kind. */
+export function fileCallOf(method: FileMethod, name: string): Call {
+  return { kind: `${method} ${name.replace(/\d+/g, '*')}`, medium: 'file' };
 }
 
 /** A call that was hit by a `call-fault`. */

@@ -1,6 +1,6 @@
 /** Detects repeated calls, faults and log lines, such as the requests from a polling loop. */
 import { groupBy } from '@barksim/checkers/internal';
-import type { Fault } from '@barksim/sim-core';
+import { stopsCaller, type Fault } from '@barksim/sim-core';
 import type { Fact } from './facts.ts';
 
 const patterns = new WeakMap<Fact, string>();
@@ -32,6 +32,9 @@ function contentOf(fact: Fact): unknown {
       ];
     }
     case 'fault':
+      // Each stop after a file operation leaves different files behind.
+      if (fact.fault.type === 'call-fault' && fact.fault.medium === 'file' && stopsCaller(fact.fault.action))
+        return [fact.node, fact.at.eventIndex];
       return [fact.node, fact.fault.type === 'planned' ? [fact.targets, withoutAmounts(fact.fault.plan)] : fact.fault];
     case 'life': {
       const { node, change } = fact;

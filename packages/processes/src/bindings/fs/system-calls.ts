@@ -343,7 +343,7 @@ export class SystemCalls {
       file.seenSyncFailures = failureCount;
       throw fileError('EIO', 'fsync', {}, new DiskError('EIO', 'sync', file.path));
     }
-    this.#volume.writeBack(file.number, file.inode.type);
+    this.#volume.writeBack(file.number);
   }
 
   #isOpenOnMachine(number: number): boolean {

@@ -176,7 +176,7 @@ long on_ftruncate(int fd, off_t length) {
   struct disk_file *file = journaled_file(fd);
   struct resize resize = NO_RESIZE;
   if (file != NULL && length >= 0) {
-    TRY(report_descriptor_call("ftruncate", fd));
+    TRY(report_descriptor_call("truncate", fd));
     resize = journal_length(real_descriptor_path(fd), file->status.st_ino, length);
   }
   return end_resize(resize, INJECT(SYS_ftruncate, fd, length));

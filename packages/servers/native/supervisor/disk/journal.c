@@ -1,6 +1,7 @@
 #include "disk/journal.h"
 
 #include <inttypes.h>
+#include <libgen.h>
 
 struct change *changes;
 size_t change_count;
@@ -99,8 +100,7 @@ void journal_store(const char *real, ino_t inode, struct extent overwritten) {
   add_file_change(CHANGE_WRITE, real, inode, overwritten.length)->overwritten = overwritten;
 }
 
-/* Finds where a file's data ends, so that we don't copy the large hole at the end of a preallocated log. */
-static off_t find_end_of_data(int fd, off_t offset) {
+off_t find_end_of_data(int fd, off_t offset) {
   for (off_t data; (data = lseek(fd, offset, SEEK_DATA)) >= 0;) offset = lseek(fd, data, SEEK_HOLE);
   return offset;
 }
@@ -115,7 +115,7 @@ void journal_resize(const char *real, ino_t inode, off_t length) {
 const char *data_name(const char *real) {
   if (real == NULL) return "";
   const char *rest = real + strlen(real_directory) + strlen("/data");
-  return *rest == '\0' ? "." : rest + 1;
+  return *rest == '\0' ? "/data" : rest + 1;
 }
 
 const char *backup_path(uint64_t change_number) {
@@ -132,11 +132,20 @@ static char *copy_path(const struct path *path) {
   return path == NULL ? NULL : strcpy(allocate(strlen(path->real) + 1), path->real);
 }
 
+static ino_t directory_of(const struct path *path) {
+  if (path == NULL) return 0;
+  char parent[PATH_MAX];
+  struct stat status;
+  return stat(dirname(strcpy(parent, path->real)), &status) == 0 ? status.st_ino : 0;
+}
+
 /* Journals a directory entry change. Any of the paths may be NULL. */
 static void add_entry(ino_t inode, const struct path *from, const struct path *to, const struct path *removed) {
   struct change *change = add_change(CHANGE_ENTRY, inode);
   change->from = copy_path(from);
   change->to = copy_path(to);
+  change->from_directory = directory_of(from);
+  change->to_directory = directory_of(to);
   change->removed_mode = removed == NULL ? 0 : removed->status.st_mode;
   change->removed_inode = removed == NULL ? 0 : removed->status.st_ino;
   if (has_backup(change)) require(link(removed->real, backup_path(change->number)) == 0, "keep a removed file");
@@ -186,13 +195,18 @@ long rename_with_journal(const struct path *from, const struct path *to) {
 
 /* ---- Syncs ---- */
 
+/* Whether the change is to one of the inode's names or, for a directory, to a name inside it. */
+static bool is_entry_of(const struct change *change, ino_t inode) {
+  if (change->kind != CHANGE_ENTRY) return false;
+  return change->inode == inode || change->from_directory == inode || change->to_directory == inode;
+}
+
 struct sync_scope scope_of_sync(const struct stat *status) {
   uint64_t last = next_number - 1;
   if (status == NULL) return (struct sync_scope){.last_entry = last, .last_write = last};
-  if (S_ISDIR(status->st_mode)) return (struct sync_scope){.last_entry = last};
   struct sync_scope scope = {.last_write = last, .inode = status->st_ino};
   for (size_t i = 0; i < change_count; i += 1)
-    if (changes[i].kind == CHANGE_ENTRY && changes[i].inode == scope.inode) scope.last_entry = changes[i].number;
+    if (is_entry_of(&changes[i], scope.inode)) scope.last_entry = changes[i].number;
   return scope;
 }
 

@@ -6,7 +6,7 @@
  * become durable in order, as on ext4 and XFS.
  *
  * - Syncing a file covers its contents, its length, and all entry changes up to the last one for that file.
- * - Syncing a directory covers all entry changes.
+ * - Syncing a directory covers all entry changes up to the last one for that directory, or inside it.
  * - sync and syncfs cover everything.
  *
  * Permissions aren't tracked. Stores to shared mappings are detected by disk/mapped-files.h.
@@ -45,6 +45,7 @@ struct change {
 
   /* For entry changes: the real paths. `from` is NULL for a creation, and `to` is NULL for a removal. */
   char *from, *to;
+  ino_t from_directory, to_directory;
   /* The mode of the removed or replaced entry, or 0. Removed files are backed up. */
   mode_t removed_mode;
   ino_t removed_inode;
@@ -92,10 +93,13 @@ void clear_journal(void);
 /* Returns the length of the file behind one of the server's descriptors. */
 off_t read_length(int fd);
 
+/* Finds where a file's data ends, to skip the large hole at the end of a preallocated log. */
+off_t find_end_of_data(int fd, off_t offset);
+
 /* Reads a byte range, stopping at the end of the file. The caller must free the bytes. */
 struct extent read_extent(int fd, off_t offset, off_t end);
 
-/* Returns a real path relative to /data, or an empty string for NULL. */
+/* Returns a real path's name relative to /data. That directory's own name is "/data", and NULL gives "". */
 const char *data_name(const char *real);
 
 /* Returns the real path of the hard link that backs up a removed file, in a static buffer. */

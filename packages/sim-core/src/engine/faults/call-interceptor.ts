@@ -17,7 +17,15 @@ import type { CallFaultFact } from '../../trace/facts.ts';
 import { describeSurvivors } from '../../values/survivors.ts';
 import { standsFor } from '../../trace/masked-names.ts';
 import { StopSignal } from '../handlers/exit-signal.ts';
-import { endOutage, killProcess, losePower, pauseNode, resumeNode, type WithSurvivors } from '../node/node-life.ts';
+import {
+  beginOutage,
+  endOutage,
+  killProcess,
+  pauseNode,
+  resumeNode,
+  type WithLoss,
+  type WithSurvivors,
+} from '../node/node-life.ts';
 import type { SimNode } from '../node/sim-node.ts';
 import type { World } from '../world.ts';
 
@@ -48,6 +56,8 @@ export interface Effect {
   readonly node: NodeId;
   /** Set while a `crash-callee` fault is slowing the syncs of `node`, before cutting its power. */
   readonly holdsSyncs?: true;
+  /** Set while a `kill` or `crash` waits for the handler that is running on `node` to return. */
+  readonly awaitsHandler?: true;
   /** For a fault with `restartAfterMicros`, the node's `bootCount` when its call was hit. */
   readonly failedBoot?: number;
   /** For a `hold` fault, the kind of call that must start before the delayed call can continue. */
@@ -188,9 +198,12 @@ export class CallInterceptor {
     if (this.#world.faults.core !== null || !this.#targets.some((target) => target.position === position)) return;
     const fault = this.#faultAt(position);
     this.#recordHit(position, node, call);
+    // A state machine may catch every error from a file operation, so throwing wouldn't stop it.
+    if (call.medium === 'file' && node.nodeKind.reportsCalls !== true)
+      return this.#addEffect({ position, node: node.id, awaitsHandler: true }, 0);
     this.#addEffect({ position, node: node.id });
     if (fault.action === 'pause') pauseNode(node);
-    else throw new StopSignal(fault.action === 'kill' ? { loss: 'process' } : fault);
+    else throw new StopSignal(lossOf(fault));
   }
 
   /** Slows the node's syncs until it replies or the fault ends. Returns the effect's id. */
@@ -201,26 +214,27 @@ export class CallInterceptor {
     return this.#lastId;
   }
 
-  #addEffect(effect: Omit<Effect, 'id'>): void {
+  #addEffect(effect: Omit<Effect, 'id'>, durationMicros = this.#durationOf(effect.position)): void {
     const { faults, nowMicros } = this.#world;
     const { position } = effect;
     this.#lastId += 1;
     this.#effects.push({ ...effect, id: this.#lastId });
-    faults.scheduleStep(this.#faultAt(position), nowMicros + this.#durationOf(position), this.#lastId);
+    faults.scheduleStep(this.#faultAt(position), nowMicros + durationMicros, this.#lastId);
   }
 
-  /** Ends a delay, pause or outage. For a `crash-callee` fault that has been slowing syncs, cuts the node's power. */
+  /** Ends a delay, pause or outage. If the effect was waiting to take its node down, does that now. */
   step(id: number): void {
     const effect = this.#effects.find((each) => each.id === id);
     if (effect === undefined) return;
     this.#endEffect(effect);
-    if (effect.holdsSyncs !== true) return;
-    losePower(this.#world.nodes[effect.node]!, this.#faultAt(effect.position), this.#world);
+    if (effect.holdsSyncs !== true && effect.awaitsHandler !== true) return;
+    beginOutage(this.#world.nodes[effect.node]!, lossOf(this.#faultAt(effect.position)), this.#world);
     this.#addEffect({ position: effect.position, node: effect.node });
   }
 
   #endEffect(effect: Effect): void {
     this.#effects = this.#effects.filter((each) => each !== effect);
+    if (effect.awaitsHandler === true) return;
     const world = this.#world;
     const { node, message } = effect;
     const { action } = this.#faultAt(effect.position);
@@ -284,6 +298,10 @@ export class CallInterceptor {
     this.#lastId = lastId;
     this.isActive = targets.length > 0;
   }
+}
+
+function lossOf(fault: CallFault): WithLoss {
+  return fault.action === 'kill' ? { loss: 'process' } : fault;
 }
 
 /** Describes a call fault as a phrase that follows the caller's name, such as `is killed right after COMMIT`. */

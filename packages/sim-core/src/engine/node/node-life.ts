@@ -44,10 +44,7 @@ export function losePower(node: SimNode, { survives = 'nothing' }: WithSurvivors
   endRecord?.();
   const writes = contents === undefined ? [] : findLostWrites(contents, node.disk.save());
   const external = node.disk.external?.losePower(survives) ?? [];
-  if (writes.length + external.length > 0) {
-    const fact: LostWritesFact = { type: 'lost-writes', writes: [...writes, ...external] };
-    world.tracer?.within('lost-writes', { node: node.name, fact });
-  }
+  traceLostWrites(node, [...writes, ...external], world);
   node.hasPower = false;
   if (node.hasExited) {
     // The node boots when power returns, as if its program had still been running.
@@ -60,7 +57,17 @@ export function losePower(node: SimNode, { survives = 'nothing' }: WithSurvivors
 /** Begins an outage in which only the process dies. The disk keeps its cache, and a sync in progress continues. */
 export function killProcess(node: SimNode, world: World): void {
   if (node.isUp) world.activity?.beginCrash(node, 'process')();
+  traceLostWrites(node, [], world);
   endProcess(node, world);
+}
+
+function traceLostWrites(node: SimNode, writes: LostWritesFact['writes'], { tracer }: World): void {
+  if (tracer === null) return;
+  const history = node.isUp ? node.disk.external?.files.history : undefined;
+  if (writes.length === 0 && history?.isInterrupted !== true) return;
+  const lastCalls = history?.describe() ?? [];
+  const fact: LostWritesFact = { type: 'lost-writes', writes, ...(lastCalls.length > 0 && { lastCalls }) };
+  tracer.within('lost-writes', { node: node.name, fact });
 }
 
 /** Shuts a node down permanently. Its connections are closed first, and then the machine goes silent. */

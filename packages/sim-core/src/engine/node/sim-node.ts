@@ -3,6 +3,7 @@ import type { NewConnections } from '../../contract/runtime-probe.ts';
 import { SimClock } from '../../clock/sim-clock.ts';
 import type { DiskOwner } from '../../disk/disk-owner.ts';
 import { SimDisk, type DiskOptions } from '../../disk/sim-disk.ts';
+import { fileCallOf } from '../../values/calls.ts';
 import type { AnyFault } from '../../values/fault-data.ts';
 import type { NodeId } from '../../values/ids.ts';
 import type { AnyProgram, Host } from '../../contract/node-contract.ts';
@@ -103,6 +104,11 @@ export class SimNode {
       scheduleSyncEnd: (delay, tie) => this.host.scheduleSyncEnd(delay, tie),
       scheduleReadEnd: (timer, delay) => void this.host.scheduleReadEnd(timer, delay),
       isSeenByProgram: () => world.isInHandler,
+      // A process reports its own system calls, which the files on this disk only implement.
+      beginFileCall: (method, file) =>
+        world.faults.calls.isActive && this.nodeKind.reportsCalls !== true
+          ? world.faults.calls.interceptCall(this, fileCallOf(method, file))
+          : undefined,
       stream: (kind) => streams.stream(`disk-faults/${kind}/${name}`),
       hadEffect: (kind) => world.results.tally.countEffect(kind),
     };
