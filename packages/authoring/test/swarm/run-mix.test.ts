@@ -24,3 +24,12 @@ it.each([
   const mixes = firstMixes(10, (seed) => mixOfBlackBoxes(seed, hasFailovers));
   expect(mixes).toEqual(expected.split(', ').flatMap((odd) => ['triggers', odd]));
 });
+
+it.each([
+  [false, [1, 2, 5, 6, 9, 10, 13, 14]],
+  [true, [6, 14]],
+])('with black boxes that use files, some seeds take turns to target them (failovers: %s)', (hasFailovers, seeds) => {
+  expect(seeds.map((seed) => mixOfBlackBoxes(String(seed), hasFailovers, true))).toEqual(
+    seeds.map((_, turn) => ({ sort: 'targeted', turn: BigInt(turn) })),
+  );
+});

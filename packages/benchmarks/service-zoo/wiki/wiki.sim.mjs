@@ -16,13 +16,6 @@ async function read(id) {
 
 export const [bug, control] = withControl('wiki', 'wiki/wiki.mjs', (wiki) => ({
   nodes: { wiki: nodeProcess(wiki, SAVES_FILES) },
-  rules: {
-    accept: {
-      "process/no-crash: wiki throws Error: EIO: i/o error, * 'wiki.pid' in wiki/*": 'it exits if its disk fails',
-      "process/no-crash: wiki throws Error: ENOSPC: no space left on device, * 'wiki.pid' in wiki/*":
-        'it exits if its disk is full',
-    },
-  },
   setup: () => write('home'),
   workload: { write: ({ id }) => write(id), read: ({ random }) => read(random.pick(saved)) },
   async finalCheck() {

@@ -56,6 +56,7 @@ describe.each(Object.entries(SYNC_FUNCTIONS))('%s', (_name, syncFunction) => {
     ['does not save a later write', `${SAVE_OLD} fs.appendFileSync('a', '+');`, 'a=old'],
     ['does not save a later rename', `${SAVE_OLD} ${REPLACE}`, 'a=old next=new'],
     ['of a renamed file saves the rename', `${SAVE_OLD} ${REPLACE} await sync('a');`, 'a=new'],
+    ['of another directory does not save a rename', `${SAVE_OLD} ${REPLACE} await sync('/');`, 'a=old next=new'],
     ['of a directory saves a rename', `${SAVE_OLD} ${REPLACE} await sync('.');`, 'a=new'],
     ['is not repeated by a later message', `${SAVE_OLD} ${REPLACE} socket.write('done');`, 'a=old next=new'],
     [

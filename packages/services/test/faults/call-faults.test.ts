@@ -149,6 +149,18 @@ describe('a fault that targets a file operation', () => {
     expect(output['retrier']!.slice(-3)).toEqual(['EIO', 'saved lost', 'saved']);
   });
 
+  it.each([
+    ['write log', []],
+    ['write other', ['process/no-crash']],
+  ])('allows the process to exit only if it had a disk error (%s)', async (call, expected) => {
+    const main = `
+      import fs from 'node:fs';
+      if (!fs.existsSync('log')) setTimeout(() => { fs.writeFileSync('log', 'x'); throw new Error('a bug'); }, 100);`;
+    const fault = { kind: 'call-fault', nodes: [0], at: 1, until: SECOND, call, action: 'fail' } as const;
+    const { report } = await runPrograms({ main }, { faults: [fault], durationMicros: 3 * SECOND });
+    expect(report.violations.map(({ property }) => property)).toEqual(expected);
+  });
+
   it('leaves a partial write in the file, and lets later writes succeed', async () => {
     const appender = `
       import fs from 'node:fs';

@@ -80,3 +80,41 @@ describe('the second fault in a pair', () => {
     expect(arrivals(send([first, { ...second, ...named }], sends))).toEqual(expected);
   });
 });
+
+describe("a fault that targets a state machine's file", () => {
+  const onWrite = { ...onPing, call: 'write chunk-*' } as const;
+
+  function startWorld(fault: CallFault): { world: World; write: () => void } {
+    const world = worldOf({ faults: [fault] });
+    world.runUntil(1_000);
+    return { world, write: () => hostOf(world, 0).disk.file('chunk-17').write(0, new Uint8Array(3)) };
+  }
+
+  it.each([
+    ['fail', 'EIO'],
+    ['cut-write', 'ENOSPC'],
+  ] as const)('can %s with %s, which changes nothing', (action, code) => {
+    const { world, write } = startWorld({ ...onWrite, action });
+    expect(write).toThrow(expect.objectContaining({ code }));
+    expect(hostOf(world, 0).disk.file('chunk-17').length).toBe(0);
+    expect(write).not.toThrow();
+  });
+
+  it('cuts the power once the handler has returned', () => {
+    const { world, write } = startWorld({ ...onWrite, action: 'crash', durationMicros: 5_000 });
+    write();
+    world.runUntil(1_001);
+    expect(world.nodes[0]!.isUp).toBe(false);
+    world.runUntil(6_001);
+    expect([world.nodes[0]!.isUp, hostOf(world, 0).disk.file('chunk-17').length]).toEqual([true, 0]);
+  });
+
+  it('can restart the node after an error', () => {
+    const { world, write } = startWorld({ ...onWrite, action: 'fail', restartAfterMicros: 5_000 });
+    expect(write).toThrow('EIO');
+    world.runUntil(5_999);
+    expect(world.nodes[0]!.bootCount).toBe(1);
+    world.runUntil(6_001);
+    expect(world.nodes[0]!.bootCount).toBe(2);
+  });
+});

@@ -42,12 +42,17 @@ static long read_content(void) {
   return length;
 }
 
-static long carry_out(void) {
+static long append(void) { return write(open_with(O_APPEND), second, strlen(second)); }
+
+static long carry_out(int client) {
+  static int kept_fd;
   if (is("write")) return write_at_position(0);
   if (is("write-dsync")) return write_at_position(O_DSYNC);
   if (is("write-sync")) return write_at_position(O_SYNC);
   if (is("pwrite")) return pwrite(open_with(0), text, strlen(text), atol(second));
-  if (is("append")) return write(open_with(O_APPEND), second, strlen(second));
+  if (is("append")) return append();
+  if (is("append-or-exit") && append() < 0) exit(1);
+  if (is("reply-then-append")) return dprintf(client, "done\n") + append();
   if (is("replace")) return write(open_with(O_TRUNC), second, strlen(second));
   if (is("create-read-only")) return write(creat(name, 0400), second, strlen(second));
   if (is("store")) return store() != NULL;
@@ -62,6 +67,8 @@ static long carry_out(void) {
   if (is("rename")) return rename(name, second);
   if (is("remove")) return remove(name);
   if (is("fsync")) return fsync(open(name, O_RDONLY));
+  if (is("keep-open")) return kept_fd = open_with(0);
+  if (is("fsync-kept")) return fsync(kept_fd);
   if (is("fdatasync")) return fdatasync(open(name, O_RDONLY));
   if (is("syncfs")) return syncfs(open(".", O_RDONLY));
   if (is("start-sync")) return start_sync();
@@ -73,7 +80,7 @@ static void serve(int client) {
   for (FILE *lines = fdopen(client, "r"); fgets(line, sizeof line, lines) != NULL;) {
     sscanf(line, "%31s %63s %63s %s", verb, name, second, text);
     memset(content, 0, sizeof content);
-    if (carry_out() < 0) dprintf(client, "failed\n");
+    if (carry_out(client) < 0) dprintf(client, "failed\n");
     else dprintf(client, "%s\n", content);
   }
 }

@@ -1,4 +1,4 @@
-/** The effects of a power loss on a real server, with `file-steps.c` as the program. */
+/** The effects of a power loss and of other disk faults on a real server, with `file-steps.c` as the program. */
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { defineScenario } from '@barksim/authoring';
@@ -7,6 +7,7 @@ import {
   callFromEventLoop,
   runSeed,
   SECOND,
+  type CallFault,
   type Fault,
   type Scenario,
   type Survivors,
@@ -28,7 +29,7 @@ const CLIENT = `
     for (const step of steps.split('; ')) {
       socket.write(step + '\\n');
       let reply = '';
-      while (!reply.endsWith('\\n')) reply += (await once(socket, 'data'))[0];
+      while (!reply.endsWith('\\n')) reply += (await once(socket, 'data').catch(() => new Promise(() => {})))[0];
       if (step.startsWith('read') || reply !== '\\n') console.log('> [' + reply.trim() + ']');
     }
     socket.destroy();
@@ -79,6 +80,7 @@ describe('a power loss', () => {
     ['renames', 'append a X; rename a folder/b; rename folder moved; rename moved/b new'],
     ['removals', 'append folder/b X; remove folder/b; remove folder; remove a; append a X'],
     ['a write, although another file and the directory were synced', 'append a X; fsync folder/b; fsync .'],
+    ['a removal, although another directory was synced', 'remove folder/b; fsync .'],
     ['the rename of a synced file', 'append temporary X; fsync temporary; rename temporary a'],
   ])('undoes %s', async (_name, steps) => {
     expect(await readsOf([steps, READ_ALL])).toBe('[old][other][failed]');
@@ -90,6 +92,7 @@ describe('a power loss', () => {
     ['writes with O_DSYNC or O_SYNC', 'write-dsync a 0 X; write-sync new 0 Y', '[Xld][other][Y]'],
     ['everything before syncfs', 'append a X; rename folder/b new; syncfs', '[oldX][failed][other]'],
     ['a synced file, and earlier names', 'remove a; append new X; remove folder/b; fsync new', '[failed][other][X]'],
+    ['a move between directories, if one is synced', 'rename folder/b new; fsync folder', '[old][failed][other]'],
     ['a synced name without its data', 'append new X; rename new a; fsync .', '[][other][failed]'],
     [
       'a new mapped file after msync, and no other',
@@ -188,5 +191,89 @@ describe('a disk fault', () => {
   it("keeps a rename but loses the file's data", async () => {
     const fault: Fault = { kind: 'reordered-writes', ...ALWAYS, ppm: 1_000_000, survivors: 'metadata' };
     expect(await readsOf(['append new X; rename new a', 'read a'], [fault, CRASH])).toBe('[]');
+  });
+});
+
+describe('bit rot', () => {
+  it('flips one bit in the data of a matching file', async () => {
+    const rot: Fault = { kind: 'bit-rot', node: 0, filePrefix: 'folder/', at: SECOND };
+    const reads = await readsOf(
+      ['fallocate folder/empty 64000; fsync folder/empty', 'read a; read folder/b'],
+      [rot, CRASH],
+    );
+    expect(Array.from('[old][other]').filter((character, at) => character !== reads[at])).toHaveLength(1);
+    expect(reads).toMatch(/^\[old\]/);
+  });
+});
+
+describe('a fault on a file operation', () => {
+  const on = (call: string, action: CallFault['action'], more?: Partial<CallFault>): Fault => {
+    return { kind: 'call-fault', nodes: [0], call, action, at: 0, until: 3 * SECOND, ...more };
+  };
+
+  it.each([
+    ['write a', 'append a X'],
+    ['truncate a', 'replace a X'],
+    ['truncate a', 'ftruncate a 1'],
+    ['create new', 'append new X'],
+    ['link a', 'link a new'],
+    ['rename a', 'rename a new'],
+    ['unlink folder/b', 'remove folder/b'],
+  ])('makes `%s` fail without a change (%s)', async (call, step) => {
+    expect(await readsOf([`${step}; ${READ_ALL}`], [on(call, 'fail')])).toBe('[failed][old][other][failed]');
+  });
+
+  it('cuts a write short, and fails only the next one', async () => {
+    const reads = await readsOf(['append a XXXX; append a Y; append a Z; read a'], [on('write a', 'cut-write')]);
+    expect(reads).toMatch(/^\[failed\]\[oldX{1,3}Z\]$/);
+  });
+
+  it.each([
+    ['kill', 'write a', '[oldX]'],
+    ['kill', 'truncate a', '[]'],
+    ['crash', 'write a', '[old]'],
+    ['crash', 'fsync a', '[oldX]'],
+  ] as const)('can be a %s right after `%s`', async (action, call, expected) => {
+    expect(await readsOf(['append a X; fsync a; replace a Y', 'read a'], [on(call, action)])).toBe(expected);
+  });
+
+  it('lets a reply leave the node before a kill that follows it', async () => {
+    expect(await readsOf(['reply-then-append a X', 'read a'], [on('write a', 'kill')])).toBe('[done][oldX]');
+  });
+
+  it('shows the last operations before a kill', async () => {
+    const lines: TraceLine[] = [];
+    const scenario = scenarioOf(['append new X; append new YZ; fsync .; rename new a'], [on('rename new', 'kill')]);
+    await callFromEventLoop(() => runSeed(scenario, '1', { trace: (line) => void lines.push(line) }));
+    expect(lines.find(({ kind }) => kind === 'lost-writes')!.fact).toMatchObject({
+      lastCalls: ['create new', 'write 3 bytes to new', 'fsync /data', 'rename new to a'],
+    });
+  });
+
+  it.each([
+    ['loses an append, although a retry succeeds', 'append a X; fsync a; fsync a', '[oldX][old]'],
+    ['loses an overwrite', 'write a 0 XY; fsync a', '[XYd][old]'],
+    ['loses a store into a mapping', 'store-msync a X; fsync a', '[Xld][old]'],
+    ['leaves a hole before later data', 'append a X; fsync a; pwrite a 4096 Y; fsync a', '[oldX.Y][old.Y]'],
+    [
+      'loses nothing if its page is written and synced again',
+      'append a X; fsync a; append a Y; fsync a',
+      '[oldXY][oldXY]',
+    ],
+  ])('that fails a sync %s', async (_name, steps, expected) => {
+    const reads = await readsOf(
+      [`${steps}; read a`, 'read a'],
+      [on('fsync a', 'fail', { restartAfterMicros: SECOND })],
+    );
+    expect(reads.replace(/\.+/g, '.')).toBe(`[failed]${expected}`);
+  });
+
+  it('reports a failed sync once to each file that was open', async () => {
+    const steps = 'keep-open a; append a X; fsync a; fsync-kept; fsync-kept; fsync a';
+    expect(await readsOf([steps], [on('fsync a', 'fail')])).toBe('[failed][failed]');
+  });
+
+  it('allows the program to exit', async () => {
+    expect(await readsOf(['append-or-exit a X', 'read a'], [on('write a', 'fail')])).toBe('[old]');
   });
 });
