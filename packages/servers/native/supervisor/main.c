@@ -76,6 +76,7 @@ static void carry_out(const struct request *request, const char *bytes) {
     case REQUEST_BOOT: return boot(request->argument, bytes);
     case REQUEST_KILL:
       crash();
+      forget_flips();
       return clear_journal();
     case REQUEST_TICK: return;
     case REQUEST_OPEN: return open_connection(request->connection, bytes);
@@ -91,7 +92,8 @@ static void carry_out(const struct request *request, const char *bytes) {
     case REQUEST_LOSE_POWER: return lose_power(bytes, request->length, request->argument);
     case REQUEST_DATAGRAM: return receive_datagram(request->argument, bytes, request->length);
     case REQUEST_CONTINUE: return release_server(bytes);
-    case REQUEST_FLIP_BIT: return flip_bit(bytes, request->argument);
+    case REQUEST_FLIP_BIT: return flip_bit(bytes, strchr(bytes, '\0') + 1, request->argument);
+    case REQUEST_REPAIR: return repair_flip(bytes);
     default: fail(RECORD_FAILED, 0, "the supervisor received the unknown request %d", request->operation);
   }
 }

@@ -55,8 +55,10 @@ enum operation {
    * is "ERRNO MAX_BYTES HOLDS_AFTER", with 0 for each that doesn't apply (see `struct decision`).
    */
   REQUEST_CONTINUE,
-  /* Flips a bit in a file whose name starts with the payload. `argument` is the seed. */
+  /* Flips a bit in a file whose name starts with PREFIX. The payload is "LABEL\0PREFIX", and `argument` a seed. */
   REQUEST_FLIP_BIT,
+  /* Undoes the flip whose label is the payload, unless that byte has changed since. */
+  REQUEST_REPAIR,
 };
 
 /* Only writes can survive in part. A directory entry change can only be kept if all earlier ones are kept too. */

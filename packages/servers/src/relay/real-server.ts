@@ -25,7 +25,7 @@ export interface Recipe extends Pick<ProcessOptions, 'onError'>, Pick<NodeKind, 
   readonly isDatabase?: boolean;
 }
 
-const SUPPORTED_DISK_FAULTS = ['partial-sync', 'torn-write', 'reordered-writes', 'sync-lies', 'slow-disk', 'bit-rot'];
+const SUPPORTED_DISK_FAULTS = ['partial-sync', 'torn-write', 'reordered-writes', 'sync-lies', 'slow-disk'];
 const DISK_FAULTS = FAULT_DEFINITIONS.filter(({ family }) => family === 'disks').map(({ kind }) => kind);
 /** Faults that can't be applied, because a real server uses real files and resolves names through `/etc/hosts`. */
 const UNSUPPORTED_FAULTS = [
@@ -89,7 +89,8 @@ function createKind(base: NodeKind<ProcessState>, { isQuery, isDatabase, isBlack
     features: isDatabase === true ? [...base.features, 'database'] : base.features,
     ...(isBlackBox && { isBlackBox, features: [...base.features, 'threads'] }),
     moments: watchMoments((state) => findRelay(state)?.moments),
-    unsupportedFaults: UNSUPPORTED_FAULTS,
+    // Only the user's own programs have storage code to test.
+    unsupportedFaults: UNSUPPORTED_FAULTS.filter((kind) => kind !== 'bit-rot' || isBlackBox !== true),
     inspector: { ...base.inspector, statusOf, ...(isQuery && { isQuery, query }) },
     isUnconfined: true,
     onFault(state, { kind: fault }) {

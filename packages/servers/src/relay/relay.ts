@@ -135,6 +135,7 @@ export class Relay implements Device<RelayInput, RelayAction[]>, DataSource {
         this.#time.noteStop();
         return link.signal(this.protocol.stopSignal ?? 'SIGTERM');
       case 'flushed':
+        if (!this.#fileCalls.isHeld) return;
         this.#fileCalls.stopIfDue();
         return link.release();
       case 'terminate-sessions':

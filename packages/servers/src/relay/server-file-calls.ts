@@ -25,6 +25,7 @@ export class ServerFileCalls {
 
   /** Sends a request, and decides on each call that the server makes in response. Returns the combined reply. */
   readonly exchange: Exchange = (request) => {
+    this.history.advance(request);
     const parts = [this.#exchange({ ...request, reportsFileCalls: true })];
     for (let part = parts[0]!; part.fileCall !== undefined; parts.push(part))
       part = this.#exchange({ operation: 'continue', decision: this.#decide(part.fileCall), ...NO_CLOCK });

@@ -39,7 +39,8 @@ function dispatch(action: RelayAction): void {
     case 'tick':
       return tickAfter(Math.ceil(action.delayMicros / 1_000));
     case 'flush':
-      return pass({ type: 'flushed' });
+      // Datagrams are sent asynchronously.
+      return void setImmediate(() => pass({ type: 'flushed' }));
     case 'print':
       return console.log(action.text);
     case 'exit':

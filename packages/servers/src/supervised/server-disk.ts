@@ -29,12 +29,13 @@ function filesBehind(exchange: Exchange): ExternalFiles {
       const bytes = Buffer.from(outcomes).toString('latin1');
       exchange({ operation: 'lose-power', argument: seed, bytes, ...NO_CLOCK });
     },
-    flipBit(prefix, seed) {
-      const bytes = Buffer.from(prefix).toString('latin1');
+    flipBit(prefix, seed, label) {
+      const bytes = Buffer.from(`${label}\0${prefix}`).toString('latin1');
       return (
         exchange({ operation: 'flip-bit', argument: seed, bytes, isDeferred: true, ...NO_CLOCK }).hasFlipped === true
       );
     },
+    repair: (label) => void exchange({ operation: 'repair', bytes: label, isDeferred: true, ...NO_CLOCK }),
     wipe: () => void exchange({ operation: 'kill', restoresImage: true, ...NO_CLOCK }),
   };
 }

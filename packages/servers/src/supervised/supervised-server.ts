@@ -198,13 +198,14 @@ export class SupervisedServer {
       this.#throwIfFatal(record);
       if (record.kind === 'history') this.history = record.value;
       if (record.kind === 'refused') this.#refusedCalls.add(record.bytes);
-      if (record.kind === 'crashed') crashSignal = record.value;
+      if (record.kind === 'crashed' && !(this.#hasHadDiskError && record.value === os.constants.signals.SIGABRT))
+        crashSignal = record.value;
       if (record.kind === 'reads') this.#noteRead(record);
       hasPrinted ||= record.kind === 'prints';
       addRecord(reply, record, this.#readLog);
     } while (record.kind !== 'done');
     // Report the crash now. Otherwise the server would keep running, and its clients would be blamed for the errors.
-    if (crashSignal !== undefined && reply.exit === undefined && !this.#hasHadDiskError)
+    if (crashSignal !== undefined && reply.exit === undefined)
       this.fail(`failed: one of its processes crashed with signal ${crashSignal}`);
     if (this.#launch.showsOutput && (hasPrinted || reply.exit !== undefined)) this.#addOutput(reply);
     return reply;

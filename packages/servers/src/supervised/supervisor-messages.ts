@@ -19,6 +19,7 @@ const OPERATIONS = [
   'datagram',
   'continue',
   'flip-bit',
+  'repair',
 ] as const;
 /** The types of records in a reply, in the order of `enum record_kind` in protocol.h. */
 const RECORD_KINDS = [

@@ -13,6 +13,9 @@ import { watchedOf, type WatchedProcess } from '../watch/watched-process.ts';
 import { reportAssertion } from './assertions.ts';
 import { titleOfError } from './error-title.ts';
 
+/** The exit code that a shell reports for SIGSEGV. */
+const SEGMENTATION_FAULT = 139;
+
 /** Reports a process exit, unless the scenario allows it. */
 export function checkEnd(watched: WatchedProcess): void {
   const { guest, options } = watched;
@@ -45,12 +48,12 @@ function reportFailure(watched: WatchedProcess): void {
   const { uncaught, probe } = guest;
   const isDeclared = options.onError === 'restart' || (options.onError === 'report' && uncaught === undefined);
   // Stopping is the only safe response to some disk errors. What counts is the data after the restart.
-  const isAllowed = isDeclared || watchedOf(guest.machine.main).hasHadDiskError;
+  const isAllowed = isDeclared || (watchedOf(guest.machine.main).hasHadDiskError && !isAccident(guest));
   const isReported = !isAllowed && options.isOn('process/no-crash');
   const policy = uncaught === undefined ? 'report' : 'restart';
   const advice = probe.isUndisturbed() ? '' : ` (if it is meant to exit and restart, set onError: '${policy}')`;
   const description = uncaught === undefined ? describeExit(watched) : describeError(uncaught, guest.mask);
-  if (isDeclared && uncaught !== undefined) probe.sometimes(ALLOWED_ERROR + description.subject);
+  if (isAllowed && uncaught !== undefined) probe.sometimes(ALLOWED_ERROR + description.subject);
   watched.report({
     // Without faults, a failing process is always a problem, regardless of `onError`.
     rule: isReported ? 'process/no-crash' : 'process/stays-up',
@@ -59,6 +62,12 @@ function reportFailure(watched: WatchedProcess): void {
     ...(watched.failsAtStart && { endsRun: 'immediately' }),
     error: uncaught?.error,
   });
+}
+
+/** Whether the process ended in a way that no program would choose. */
+function isAccident({ uncaught, exitCode }: Guest): boolean {
+  if (uncaught === undefined) return exitCode === SEGMENTATION_FAULT;
+  return ['TypeError', 'ReferenceError'].includes((uncaught.thrown as Partial<Error> | undefined)?.name ?? '');
 }
 
 type Description = Pick<RuleFinding, 'subject' | 'seen'>;

@@ -150,12 +150,17 @@ describe('a fault that targets a file operation', () => {
   });
 
   it.each([
-    ['write log', []],
-    ['write other', ['process/no-crash']],
-  ])('allows the process to exit only if it had a disk error (%s)', async (call, expected) => {
+    ['write log', 'throw error', []],
+    ['write log', 'process.exit(1)', []],
+    ['write log', 'error.details.code', ['process/no-crash']],
+    ['write other', '', ['process/no-crash']],
+  ])('allows the process to stop on purpose, but only after a disk error (%s, %s)', async (call, handler, expected) => {
     const main = `
       import fs from 'node:fs';
-      if (!fs.existsSync('log')) setTimeout(() => { fs.writeFileSync('log', 'x'); throw new Error('a bug'); }, 100);`;
+      if (!fs.existsSync('log')) setTimeout(() => {
+        try { fs.writeFileSync('log', 'x'); } catch (error) { ${handler}; }
+        throw new Error('a bug');
+      }, 100);`;
     const fault = { kind: 'call-fault', nodes: [0], at: 1, until: SECOND, call, action: 'fail' } as const;
     const { report } = await runPrograms({ main }, { faults: [fault], durationMicros: 3 * SECOND });
     expect(report.violations.map(({ property }) => property)).toEqual(expected);

@@ -76,7 +76,7 @@ export function flipBit(
 ): boolean {
   if (disk.external !== null) {
     const { filePrefix } = withDefaults(places);
-    return filePrefix !== undefined && disk.external.files.flipBit(filePrefix, stream.next() >>> 0);
+    return filePrefix !== undefined && disk.external.files.flipBit(filePrefix, stream.next() >>> 0, label);
   }
   const { cell, log, file } = pickData(disk, places, stream);
   cell?.damage({ label, value: undefined, code: 'ECORRUPT' });

@@ -4,7 +4,7 @@
  */
 import type { Survivors } from '../values/survivors.ts';
 import type { Micros } from '../values/time.ts';
-import type { UnsyncedChange } from '../trace/facts.ts';
+import type { PastFileCall, UnsyncedChange } from '../trace/facts.ts';
 import { DiskConditions } from './disk-conditions.ts';
 import type { DiskOwner } from './disk-owner.ts';
 import { countEffects, drawUnderFaults } from './power-loss.ts';
@@ -17,13 +17,15 @@ export interface ExternalFiles {
   /** Keeps, drops or tears each unsynced change, as given by `outcomes`. `seed` picks the surviving sectors. */
   losePower(outcomes: readonly Survival[], seed: number): void;
   /** Flips a bit in a file whose name starts with `prefix`. Returns false if no such file has data. */
-  flipBit(prefix: string, seed: number): boolean;
+  flipBit(prefix: string, seed: number, label: string): boolean;
+  /** Undoes the `flipBit` with this label, unless the byte has changed since. */
+  repair(label: string): void;
   /** The program's recent file operations, if barksim sees them. */
   readonly history?: {
     /** Whether a fault stopped the program right after the last one. */
     readonly isInterrupted: boolean;
-    /** Describes the last few, oldest first. */
-    describe(): string[];
+    /** Returns the last few, oldest first. */
+    list(): PastFileCall[];
   };
   /** Stops the program and restores the files it originally started with. */
   wipe(): void;

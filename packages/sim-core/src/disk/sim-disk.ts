@@ -396,6 +396,7 @@ export class SimDisk implements Disk {
 
   /** Removes the damage caused by one fault. */
   repair(label: string): void {
+    this.external?.files.repair(label);
     for (const stored of this.#allStored()) stored.repair(label);
   }
 

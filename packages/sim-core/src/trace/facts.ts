@@ -14,7 +14,7 @@ export interface TraceFact {
 }
 
 /** Structured trace data for a `call-fault` that hit one of a node's calls. */
-export interface CallFaultFact extends Pick<Call, 'kind' | 'medium' | 'receiver'> {
+export interface CallFaultFact extends Pick<Call, 'kind' | 'medium' | 'receiver' | 'isInHandler'> {
   readonly type: 'call-fault';
   readonly action: CallAction;
   readonly durationMicros: Micros;
@@ -68,7 +68,19 @@ export interface LostWritesFact {
   readonly type: 'lost-writes';
   readonly writes: readonly LostWrite[];
   /** A Linux program's last file operations, oldest first. They are also listed if a fault interrupted them. */
-  readonly lastCalls?: readonly string[];
+  readonly lastCalls?: readonly PastFileCall[];
+}
+
+/** A file operation that a Linux program has started. */
+export interface PastFileCall {
+  readonly syscall: string;
+  readonly path: string;
+  /** The new name, for `rename` and `link`. */
+  readonly dest?: string;
+  /** The number of bytes to write. */
+  readonly bytes?: number;
+  /** Set if a fault made it fail, cut it short, or stopped the program before it returned. */
+  readonly error?: 'EIO' | 'ENOSPC' | 'short' | 'unfinished';
 }
 
 /** Identifies the replicated log entry that a violation is about. */

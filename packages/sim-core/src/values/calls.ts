@@ -41,6 +41,8 @@ export interface Call {
   readonly receiver?: string | undefined;
   /** The receiving node's id. Only set for calls made over a connection. */
   readonly callee?: NodeId;
+  /** Set for a state machine's file operation. It can't be cut short, and its node only stops after the handler. */
+  readonly isInHandler?: true;
   /** Whether the call commits a transaction. Generated faults target commits first. */
   readonly isCommit?: boolean;
   /** The approximate size of a streamed request. The callee may start processing it before all of it has arrived. */
@@ -55,7 +57,7 @@ export type FileMethod = (typeof FILE_METHODS)[number];
 
 /** Describes a state machine's file operation. Files whose names only differ in their numbers share a kind. */
 export function fileCallOf(method: FileMethod, name: string): Call {
-  return { kind: `${method} ${name.replace(/\d+/g, '*')}`, medium: 'file' };
+  return { kind: `${method} ${name.replace(/\d+/g, '*')}`, medium: 'file', isInHandler: true };
 }
 
 /** A call that was hit by a `call-fault`. */

@@ -80,7 +80,7 @@ export function lifeSentence({ node, change }: Pick<LifeFact, 'node' | 'change'>
     case 'disk-error':
       return { text: `${node} ${describeProgramEnd(change)}` };
     case 'lost-writes':
-      return { text: `${node} ${describeLostWrites(change)}`, isLostWrite: true };
+      return { text: `${node} ${describeLostWrites(change)}`, isLostWrite: change.writes.length > 0 };
     case 'lost-write':
       return { text: `${node} loses unsynced writes: ${listChanges(change)}`, isLostWrite: true };
     case 'lost-entry': {

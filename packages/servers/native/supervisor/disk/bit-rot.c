@@ -8,6 +8,16 @@
 
 enum { MAX_OPEN_FOLDERS = 16 };
 
+/* The flips that can still be repaired. A descriptor follows the file through renames. */
+static struct flip {
+  struct flip *next;
+  int fd;
+  ino_t inode;
+  off_t offset;
+  char original, flipped;
+  char label[];
+} *flips;
+
 /* The file with the highest score wins. A score only depends on the seed and the name, and not on the listing order. */
 static struct {
   const char *prefix;
@@ -43,22 +53,48 @@ static int consider(const char *real, const struct stat *status, int type, struc
   return 0;
 }
 
-void flip_bit(const char *prefix, uint32_t seed) {
+/* Replaces one byte behind the journal's back. Fails if the file is a program that is running. */
+static bool replace_byte(const struct flip *flip, char byte) {
+  int fd = open_despite_mode(own_descriptor_path(flip->fd), O_WRONLY);
+  if (fd < 0) return false;
+  collect_stores(flip->inode, flip->offset, flip->offset + 1);
+  require(pwrite(fd, &byte, 1, flip->offset) == 1, "flip a bit");
+  copy_written(flip->inode, flip->offset, flip->offset + 1);
+  close(fd);
+  return true;
+}
+
+static void forget(struct flip *flip) {
+  REMOVE(flips, flip);
+  close(flip->fd);
+  free(flip);
+}
+
+void flip_bit(const char *label, const char *prefix, uint32_t seed) {
   char data[PATH_MAX + 8];
   snprintf(data, sizeof data, "%s/data", real_directory);
   choice = (__typeof__(choice)){.prefix = prefix, .seed = seed};
   nftw(data, consider, MAX_OPEN_FOLDERS, FTW_PHYS);
   if (choice.score == 0) return;
-  off_t offset = mix_bits(choice.score) % (find_last_data(choice.real) + 1);
-  int fd = open_despite_mode(choice.real, O_RDWR);
-  /* Linux refuses to open a program that is running. */
-  if (fd < 0) return;
-  char byte;
-  collect_stores(choice.inode, offset, offset + 1);
-  require(pread(fd, &byte, 1, offset) == 1, "flip a bit");
-  byte ^= 1 << choice.score % 8;
-  require(pwrite(fd, &byte, 1, offset) == 1, "flip a bit");
-  copy_written(choice.inode, offset, offset + 1);
-  close(fd);
-  reply(RECORD_FLIPPED, 0);
+  struct flip *flip = allocate(sizeof *flip + strlen(label) + 1);
+  *flip = (struct flip){.fd = open_despite_mode(choice.real, O_RDONLY), .inode = choice.inode};
+  strcpy(flip->label, label);
+  APPEND(flips, flip);
+  flip->offset = mix_bits(choice.score) % (find_last_data(choice.real) + 1);
+  require(pread(flip->fd, &flip->original, 1, flip->offset) == 1, "flip a bit");
+  flip->flipped = flip->original ^ 1 << choice.score % 8;
+  if (replace_byte(flip, flip->flipped)) reply(RECORD_FLIPPED, 0);
+}
+
+void repair_flip(const char *label) {
+  FOR_EACH(flip, flips) {
+    if (strcmp(flip->label, label) != 0) continue;
+    char byte;
+    if (pread(flip->fd, &byte, 1, flip->offset) == 1 && byte == flip->flipped) replace_byte(flip, flip->original);
+    return forget(flip);
+  }
+}
+
+void forget_flips(void) {
+  while (flips != NULL) forget(flips);
 }

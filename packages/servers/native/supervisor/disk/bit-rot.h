@@ -3,5 +3,8 @@
 
 #include "core/supervisor.h"
 
-/* Implements REQUEST_FLIP_BIT. */
-void flip_bit(const char *prefix, uint32_t seed);
+/* These implement REQUEST_FLIP_BIT and REQUEST_REPAIR. */
+void flip_bit(const char *label, const char *prefix, uint32_t seed);
+void repair_flip(const char *label);
+
+void forget_flips(void);

@@ -122,6 +122,9 @@ static long write_with_journal(int fd, size_t length, off_t offset) {
   size_t max_bytes = current->call.decision.max_bytes;
   ino_t inode = file->status.st_ino;
   off_t end = offset + MIN(max_bytes == 0 ? length : max_bytes, (size_t)(MAX_OFFSET - offset));
+  /* A direct write only completes whole blocks. */
+  if (max_bytes != 0 && file->file.flags & O_DIRECT) end -= end % PAGE_BYTES;
+  if (max_bytes != 0 && end <= offset) return -ENOSPC;
   collect_stores(inode, offset, end);
   redirty_lost_pages(inode, offset, end);
   journal_write(real_descriptor_path(fd), inode, offset, end - offset);

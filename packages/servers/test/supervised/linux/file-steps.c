@@ -51,7 +51,7 @@ static long carry_out(int client) {
   if (is("write-sync")) return write_at_position(O_SYNC);
   if (is("pwrite")) return pwrite(open_with(0), text, strlen(text), atol(second));
   if (is("append")) return append();
-  if (is("append-or-exit") && append() < 0) exit(1);
+  if (is("append-or-exit") && append() < 0) exit(atoi(second));
   if (is("reply-then-append")) return dprintf(client, "done\n") + append();
   if (is("replace")) return write(open_with(O_TRUNC), second, strlen(second));
   if (is("create-read-only")) return write(creat(name, 0400), second, strlen(second));

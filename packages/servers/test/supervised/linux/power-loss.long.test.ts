@@ -195,6 +195,11 @@ describe('a disk fault', () => {
 });
 
 describe('bit rot', () => {
+  it('ends with its fault', async () => {
+    const rot: Fault = { kind: 'bit-rot', node: 0, at: SECOND, until: 3 * SECOND };
+    expect(await readsOf(['rename a new', 'read new; read folder/b'], [rot])).toBe('[old][other]');
+  });
+
   it('flips one bit in the data of a matching file', async () => {
     const rot: Fault = { kind: 'bit-rot', node: 0, filePrefix: 'folder/', at: SECOND };
     const reads = await readsOf(
@@ -246,7 +251,24 @@ describe('a fault on a file operation', () => {
     const scenario = scenarioOf(['append new X; append new YZ; fsync .; rename new a'], [on('rename new', 'kill')]);
     await callFromEventLoop(() => runSeed(scenario, '1', { trace: (line) => void lines.push(line) }));
     expect(lines.find(({ kind }) => kind === 'lost-writes')!.fact).toMatchObject({
-      lastCalls: ['create new', 'write 3 bytes to new', 'fsync /data', 'rename new to a'],
+      lastCalls: [
+        { syscall: 'create', path: 'new' },
+        { syscall: 'write', path: 'new', bytes: 3 },
+        { syscall: 'fsync', path: '/data' },
+        { syscall: 'rename', path: 'new', dest: 'a' },
+      ],
+    });
+  });
+
+  it('marks a sync that the power loss interrupted', async () => {
+    const lines: TraceLine[] = [];
+    const scenario = scenarioOf(
+      ['append a X; fsync a'],
+      [{ kind: 'slow-disk', ...ALWAYS, extraMicros: 3 * SECOND }, CRASH],
+    );
+    await callFromEventLoop(() => runSeed(scenario, '1', { trace: (line) => void lines.push(line) }));
+    expect(lines.find(({ kind }) => kind === 'lost-writes')!.fact).toMatchObject({
+      lastCalls: [{ syscall: 'write' }, { syscall: 'fsync', error: 'unfinished' }],
     });
   });
 
@@ -273,7 +295,8 @@ describe('a fault on a file operation', () => {
     expect(await readsOf([steps], [on('fsync a', 'fail')])).toBe('[failed][failed]');
   });
 
-  it('allows the program to exit', async () => {
-    expect(await readsOf(['append-or-exit a X', 'read a'], [on('write a', 'fail')])).toBe('[old]');
+  it.each([0, 1])('allows the program to exit with code %d', async (code) => {
+    const fault = on('write a', 'fail', { restartAfterMicros: SECOND });
+    expect(await readsOf([`append-or-exit a ${code}`, 'read a'], [fault])).toBe('[old]');
   });
 });

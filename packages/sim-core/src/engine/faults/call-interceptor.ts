@@ -97,9 +97,8 @@ export class CallInterceptor {
   interceptCall(node: SimNode, call: Call): Interference | undefined {
     const position = this.#count(node, call);
     if (position === undefined) return undefined;
-    const { action, code, awaits = call.kind, restartAfterMicros } = this.#faultAt(position);
+    const { action, code, awaits = call.kind } = this.#faultAt(position);
     if (!stopsCaller(action)) this.#recordHit(position, node, call);
-    if (restartAfterMicros !== undefined) this.#addEffect({ position, node: node.id, failedBoot: node.bootCount });
     const held = action === 'crash-callee' ? this.#holdSyncs(position, call.callee!) : undefined;
     return {
       action,
@@ -150,6 +149,8 @@ export class CallInterceptor {
     const { position, previousMicros } = chosen;
     this.affectedCalls.push({ position, node: node.id, atMicros: this.#world.nowMicros, previousMicros });
     this.#world.exchanges.noteFault('call-fault', this.#durationOf(position));
+    if (this.#faultAt(position).restartAfterMicros !== undefined)
+      this.#addEffect({ position, node: node.id, failedBoot: node.bootCount });
     return position;
   }
 
@@ -199,8 +200,7 @@ export class CallInterceptor {
     const fault = this.#faultAt(position);
     this.#recordHit(position, node, call);
     // A state machine may catch every error from a file operation, so throwing wouldn't stop it.
-    if (call.medium === 'file' && node.nodeKind.reportsCalls !== true)
-      return this.#addEffect({ position, node: node.id, awaitsHandler: true }, 0);
+    if (call.isInHandler === true) return this.#addEffect({ position, node: node.id, awaitsHandler: true }, 0);
     this.#addEffect({ position, node: node.id });
     if (fault.action === 'pause') pauseNode(node);
     else throw new StopSignal(lossOf(fault));
@@ -245,11 +245,12 @@ export class CallInterceptor {
     else if (stopsCaller(action) || action === 'crash-callee') endOutage(world.nodes[node]!, world);
   }
 
-  /** Restarts a process as its operator would after a disk error, unless it has stopped by itself. */
+  /** Restarts a process as its operator would after a disk error, unless it is being restarted anyway. */
   #restart(node: SimNode, failedBoot: number): void {
-    if (!node.isUp || node.bootCount !== failedBoot) return;
+    if (node.bootCount !== failedBoot || !(node.isUp || node.hasExited)) return;
     this.#world.tracer?.within('note', { node: node.name, data: 'is restarted because of its disk error' });
-    killProcess(node, this.#world);
+    if (node.hasExited) node.hasExited = false;
+    else killProcess(node, this.#world);
     endOutage(node, this.#world);
   }
 
@@ -271,7 +272,7 @@ export class CallInterceptor {
     tracer.within('note', { node: name, data: describeCallFault(fact), fact });
   }
 
-  #factOf(position: number, { kind, medium, receiver, callee }: Call): CallFaultFact {
+  #factOf(position: number, { kind, medium, receiver, callee, isInHandler }: Call): CallFaultFact {
     const { action, code, survives, awaits = kind } = this.#faultAt(position);
     return {
       type: 'call-fault',
@@ -281,6 +282,7 @@ export class CallInterceptor {
       durationMicros: this.#durationOf(position),
       awaits,
       ...(receiver && { receiver }),
+      ...(isInHandler && { isInHandler }),
       ...(code !== undefined && { code }),
       ...(survives && { survives }),
       ...(action === 'crash-callee' && { callee: this.#world.nodes[callee!]!.name }),
@@ -309,7 +311,8 @@ export function describeCallFault(fact: CallFaultFact): string {
   const { kind: call, action, medium, durationMicros, awaits, receiver } = fact;
   const kind = receiver === undefined ? call : `${call} (node ${receiver})`;
   const duration = formatMicros(durationMicros);
-  const after = `right after ${medium === 'proxied' || medium === 'stream' ? 'the reply to ' : ''}${kind}`;
+  const reply = medium === 'proxied' || medium === 'stream' ? 'the reply to ' : '';
+  const after = `right after ${fact.isInHandler ? 'the handler that calls ' : reply}${kind}`;
   switch (action) {
     case 'fail':
       if (medium === 'file') return `gets EIO from ${kind}`;
@@ -323,6 +326,7 @@ export function describeCallFault(fact: CallFaultFact): string {
     case 'cut-reply':
       return `sends ${kind} but receives only part of the reply`;
     case 'cut-write':
+      if (fact.isInHandler) return `gets ENOSPC from ${kind}`;
       return `runs out of disk space in the middle of ${kind}`;
     case 'answer':
       return `sends ${kind}, which is rejected with ${fact.code} before it reaches the server`;

@@ -65,7 +65,7 @@ function traceLostWrites(node: SimNode, writes: LostWritesFact['writes'], { trac
   if (tracer === null) return;
   const history = node.isUp ? node.disk.external?.files.history : undefined;
   if (writes.length === 0 && history?.isInterrupted !== true) return;
-  const lastCalls = history?.describe() ?? [];
+  const lastCalls = history?.list() ?? [];
   const fact: LostWritesFact = { type: 'lost-writes', writes, ...(lastCalls.length > 0 && { lastCalls }) };
   tracer.within('lost-writes', { node: node.name, fact });
 }

@@ -132,8 +132,7 @@ const syncLies: FaultDefinition<SyncLiesFault> = {
 
 /**
  * Flips a bit on disk. A damaged file returns wrong data. Log records and `disk.cell()` values are checksummed, so
- * reading them fails instead. The damage lasts until the data is rewritten or the fault ends. In a real server's files,
- * it outlasts the fault.
+ * reading them fails instead. The damage lasts until the data is rewritten or the fault ends.
  */
 export interface BitRotFault extends FaultWindow, Places {
   readonly kind: 'bit-rot';
