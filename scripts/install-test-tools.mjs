@@ -40,6 +40,11 @@ const TOOLS = [
   },
   { name: 'mysqldump', packages: ['mariadb-client'], isPresent: () => hasVersion('mysqldump', /\d/) },
   { name: 'SQLite', packages: ['sqlite3'], isPresent: () => hasVersion('sqlite3', /^3\./) },
+  {
+    name: "SQLite's headers",
+    packages: ['libsqlite3-dev'],
+    isPresent: () => spawnSync('cc', ['-E', '-'], { input: '#include <sqlite3.h>' }).status === 0,
+  },
   { name: 'Python', packages: ['python3'], isPresent: () => hasVersion('/usr/bin/python3', /Python 3/) },
   { name: 'etcd', packages: ['etcd-server'], isPresent: () => hasVersion('etcd', /Version: 3\./) },
   { name: 'NATS', packages: ['nats-server'], isPresent: () => hasVersion('nats-server', /v2\./) },
