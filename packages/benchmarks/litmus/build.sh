@@ -1,0 +1,7 @@
+#!/bin/sh
+# sh build.sh [FOLDER]: compiles the Linux stores, by default into bin/.
+set -e
+cd "$(dirname "$0")"
+mkdir -p "${1:-bin}"
+cc -O1 -o "${1:-bin}/files" stores/files.c
+cc -O1 -o "${1:-bin}/sqlite" stores/sqlite.c -lsqlite3
