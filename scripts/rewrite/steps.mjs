@@ -51,6 +51,11 @@ export const STEPS = [
     line: tests('benchmarks/test/service-zoo.long.test.ts'),
   },
   {
+    name: 'litmus',
+    updates: 'a failing seed for each litmus mistake on each kind of node, and their page',
+    line: tests('benchmarks/test/litmus.long.test.ts'),
+  },
+  {
     name: 'guides',
     updates: 'the output in the guides, except those about Raft',
     line: tests(

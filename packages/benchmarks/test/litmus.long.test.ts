@@ -1,0 +1,110 @@
+import { spawnSync } from 'node:child_process';
+import fs from 'node:fs';
+import { isBuiltin } from 'node:module';
+import os from 'node:os';
+import path from 'node:path';
+import { afterAll, describe, expect, it, type TestContext } from 'vitest';
+import { seedsBelow, StoredRuns } from '../../../testing/stored-runs.ts';
+import { skipForMissing } from '../../../testing/test-kit.ts';
+import {
+  CASES,
+  CELLS,
+  compileStores,
+  detectorOf,
+  KINDS,
+  MAX_SEEDS,
+  OPEN_CELLS,
+  twinOf,
+} from '../src/litmus/catalog.ts';
+import type { Cell } from '../src/litmus/catalog.ts';
+import { THIS_CHECKOUT } from '../src/project-copy.ts';
+import { markdown } from '../src/script.ts';
+
+/** We aim to find every mistake within this many seeds. */
+const TARGET_SEEDS = 50;
+const PAGE = path.join(THIS_CHECKOUT, 'docs/internals/litmus.md');
+const TABLES = /(?<=<!-- cases: begin -->).*(?=<!-- cases: end -->)/s;
+
+const seeds = new StoredRuns<string>(new URL('../golden/litmus-seeds.json', import.meta.url));
+const mistakes = CELLS.filter(({ hasMistake, whyOpen }) => hasMistake && whyOpen === undefined);
+const openCells = CELLS.filter(({ whyOpen }) => whyOpen !== undefined);
+const binaries = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-litmus-'));
+let isCompiled = false;
+
+afterAll(() => fs.rmSync(binaries, { recursive: true }));
+
+function needTools(context: TestContext, { caseName, kind }: Cell): void {
+  if (kind !== 'linux' && caseName.startsWith('sqlite/') && !isBuiltin('node:sqlite'))
+    skipForMissing(context, 'Node.js 24', 'run the tests with that version');
+  if (kind !== 'linux' || isCompiled) return;
+  if (process.platform !== 'linux' || spawnSync('cc', ['-E', '-'], { input: '#include <sqlite3.h>' }).status !== 0)
+    skipForMissing(context, "a C compiler and SQLite's headers", 'run `npm run install-test-tools` on Linux');
+  compileStores(binaries);
+  isCompiled = true;
+}
+
+/** Returns an early seed that shows the mistake. A cell can also be open because barksim refuses its scenario. */
+async function searchOpenCell(cell: Cell): Promise<string | undefined> {
+  try {
+    const isShownBy = detectorOf(cell, binaries);
+    for (const seed of seedsBelow(TARGET_SEEDS)) if (await isShownBy(seed)) return seed;
+  } catch (error) {
+    if ((error as Error).name !== 'ScenarioError') throw error;
+  }
+  return undefined;
+}
+
+function describeCell(name: string, stored: Record<string, string | null>): string {
+  const cell = CELLS.find((each) => each.name === name);
+  if (cell === undefined) return '';
+  if (cell.whyOpen !== undefined) return '**open**';
+  return cell.hasMistake ? (stored[name] ?? 'missing') : 'passes';
+}
+
+describe('the litmus suite', () => {
+  it.for(mistakes)('finds $name', async (cell, context) => {
+    needTools(context, cell);
+    await seeds.replay(context, cell.name, {
+      isShownBy: detectorOf(cell, binaries),
+      candidates: () => seedsBelow(MAX_SEEDS),
+      controlOf: (seed) => twinOf(cell, binaries)(seed),
+    });
+  });
+
+  it.for(CELLS.filter(({ hasMistake }) => !hasMistake))('passes $name', async (cell, context) => {
+    needTools(context, cell);
+    expect(await twinOf(cell, binaries)('0')).toMatchObject({ verdict: 'pass', violations: [] });
+  });
+
+  it.for(openCells)('still misses $name, which is listed as open', async (cell, context) => {
+    needTools(context, cell);
+    expect(await searchOpenCell(cell), 'a seed finds it: delete its line from OPEN_CELLS').toBeUndefined();
+  });
+
+  it('stores seeds and lists open cells only for cells that exist', () => {
+    expect(Object.keys(seeds.read()).toSorted()).toEqual(mistakes.map(({ name }) => name).toSorted());
+    expect(Object.keys(OPEN_CELLS).toSorted()).toEqual(openCells.map(({ name }) => name).toSorted());
+  });
+
+  it('matches the tables in its docs page', async () => {
+    const stored = seeds.read();
+    const early = mistakes.filter(({ name }) => Number(stored[name]) < TARGET_SEEDS).length;
+    const total = mistakes.length + openCells.length;
+    const seedRows = CASES.map(({ name }) => [
+      `\`${name}\``,
+      ...KINDS.map((kind) => describeCell(`${name}/${kind}`, stored)),
+    ]);
+    const caseRows = CASES.map(({ name, mistake, source }) => [`\`${name}\``, mistake, source]);
+    const found = `barksim finds the mistake in ${mistakes.length} of ${total} cells`;
+    const blocks = [
+      [`${found}, ${early} of them within ${TARGET_SEEDS} seeds.`],
+      markdown(['case', ...KINDS], seedRows),
+      openCells.map(({ name, whyOpen }) => `- \`${name}\` is open, because ${whyOpen}.`),
+      markdown(['case', 'mistake', 'source'], caseRows),
+    ];
+    const section = blocks.flatMap((lines) => (lines.length === 0 ? [] : lines.join('\n'))).join('\n\n');
+    const page = fs.readFileSync(PAGE, 'utf8');
+    expect(page).toMatch(TABLES);
+    await expect(page.replace(TABLES, () => `\n\n${section}\n\n`)).toMatchFileSnapshot(PAGE);
+  });
+});
