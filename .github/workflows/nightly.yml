@@ -31,6 +31,7 @@ jobs:
           - zoo
           - protocol-zoo
           - service-zoo
+          - litmus
           - stories
           - tools
           - speed

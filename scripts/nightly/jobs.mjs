@@ -45,6 +45,7 @@ const server = (name, file, product) => ({
 });
 
 const COMPILER = need('a C compiler', 'command -v cc');
+const SQLITE_HEADERS = need("SQLite's headers", "echo '#include <sqlite3.h>' | cc -E -");
 /** @type {Record<string, Need>} keyed by database kind, which is also how real server scenarios' names begin */
 const SERVERS = {
   postgres: server('PostgreSQL', 'postgres/launch.js', 'POSTGRES'),
@@ -257,6 +258,18 @@ export function jobsOf(seed) {
           if (bugs.find(({ control }) => control === bug.control) !== bug) return search;
           return [search, { ...fuzz(bug.control, seeds(200), 'packages/benchmarks/service-zoo'), needs }];
         });
+      },
+    },
+    {
+      name: 'litmus',
+      async steps() {
+        /** @type {{ CASES: { name: string }[] }} */
+        const { CASES: cases } = await load('packages/benchmarks/litmus/cases.mjs');
+        return forEach(cases, ({ name }) => ({
+          name,
+          line: `npm run -s litmus -- ${name} --first ${seed * SEEDS_PER_NIGHT}`,
+          needs: [COMPILER, SQLITE_HEADERS],
+        }));
       },
     },
     {
