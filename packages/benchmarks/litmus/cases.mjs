@@ -9,11 +9,11 @@ const PROCESSES = ['node-sync', 'node-async', 'linux'];
 /** `node:sqlite` has no asynchronous API. */
 const WITH_SQLITE = ['node-sync', 'linux'];
 
-/** The mistakes that barksim can't find yet. Once it can, delete the line and run `npm run rewrite -- litmus`. */
-export const OPEN_CELLS = {
-  'disk/enospc/state-machine': "a state machine's writes don't fail by default",
-  'disk/rot-as-torn-tail/linux': "Linux programs don't support `bit-rot`",
-};
+/**
+ * The mistakes that barksim can't find yet, as lines such as `'disk/enospc/linux': 'its writes never fail'`. Once it
+ * finds one, delete the line and run `npm run rewrite -- litmus`.
+ */
+export const OPEN_CELLS = {};
 
 const ALICE = 'Pillai et al., All File Systems Are Not Created Equal, OSDI 2014';
 const SAFE_APPEND = 'append log; fsync log';
