@@ -47,8 +47,6 @@ interface Variant {
   readonly awaitsOther?: true;
   /** Whether the fault lasts long enough for other nodes to time out, take over and finish the work. */
   readonly isLong?: true;
-  /** Whether a second fault hits the caller while it recovers. Only for file operations. */
-  readonly hitsRecovery?: true;
 }
 
 const VARIANTS: readonly Variant[] = [
@@ -66,12 +64,11 @@ const VARIANTS: readonly Variant[] = [
   { actions: ['pause'] },
   { actions: ['pause'], isLong: true },
   { actions: ['kill', 'crash'], isEarly: true },
-  { actions: ['kill', 'crash'], hitsRecovery: true },
 ];
 
 /** The ways to disrupt a call that a node makes while it recovers. */
 const RECOVERY_ACTIONS: readonly CallAction[] = ['kill', 'crash', 'crash', 'fail'];
-/** The possible limits on which call of a recovery is hit. The profiling run has no recovery that shows their number. */
+/** Guesses at how many calls a recovery makes, because the profiling run has none. */
 const RECOVERY_CALL_COUNTS = [4, 8, 16, 64];
 
 /** The ways to disrupt a follow-up call, such as a retry, after a first call has been disrupted. */
@@ -108,7 +105,6 @@ export class CallTargeter {
     );
     this.#targets = calls.flatMap((call) =>
       VARIANTS.flatMap(({ actions, ...variant }) => {
-        if (variant.hitsRecovery && call.medium !== 'file') return [];
         const possible = actions.filter((action) => this.#isPossible(call, action));
         return possible.length === 0 ? [] : [{ ...variant, call, actions: possible }];
       }),
@@ -162,12 +158,9 @@ export class CallTargeter {
     const place = Number(targetedRun % runs);
     const order = shuffled(new SeededStreams(`round ${round}`).stream('aims'), this.#targets);
     order.sort(
-      (left, right) =>
-        rankOf(left) - rankOf(right) ||
-        Number(left.call.onlyReads) - Number(right.call.onlyReads) ||
-        fileCallCount(left.call) - fileCallCount(right.call),
+      (left, right) => rankOf(left) - rankOf(right) || Number(left.call.onlyReads) - Number(right.call.onlyReads),
     );
-    return splitIntoRuns(order, this.#maxTargets)[place]!.flatMap((target): CallFault[] => {
+    return splitIntoRuns(withRareFileCallsFirst(order), this.#maxTargets)[place]!.flatMap((target): CallFault[] => {
       const first = this.#draw(random, target);
       const { nodes, at, until, restartAfterMicros } = first;
       const restart = restartAfterMicros !== undefined && { restartAfterMicros };
@@ -176,8 +169,9 @@ export class CallTargeter {
           first,
           { kind: 'call-fault', nodes, action: 'fail', follows: 'any-call', ...restart, at, until: until! },
         ];
-      if (target.hitsRecovery) return this.#drawDuringRecovery(random, target.call, first);
       if (round % 2n === 0n) return [first.action === 'answer' ? repeated(random, first) : first];
+      if (target.call.medium === 'file' && stopsCaller(first.action))
+        return this.#drawDuringRecovery(random, target.call, first);
       return [repeated(random, first), ...this.#drawSecond(random, target.call, first)];
     });
   }
@@ -340,9 +334,12 @@ function splitIntoRuns(targets: readonly CallTarget[], maxTargets: number): Call
   return runs;
 }
 
-/** Orders file operations so that rare ones come first. They run the least tested code, such as a compaction. */
-function fileCallCount({ medium, times }: ProfiledCall): number {
-  return medium === 'file' ? times.length : 0;
+/** Reorders the file operations among themselves. Rare ones run the least tested code, such as a compaction. */
+function withRareFileCallsFirst(ranked: readonly CallTarget[]): CallTarget[] {
+  const isOnFile = ({ call }: CallTarget): boolean => call.medium === 'file';
+  const onFiles = ranked.filter(isOnFile);
+  onFiles.sort((left, right) => rankOf(left) - rankOf(right) || left.call.times.length - right.call.times.length);
+  return ranked.map((target) => (isOnFile(target) ? onFiles.shift()! : target));
 }
 
 /** Returns the priority of a fault on a call. Lower numbers are tried first. */
