@@ -35,8 +35,8 @@ export interface Protocol extends Partial<DataSource> {
   /** Whether the server may exit and restart while its peers start, without that counting as a crash. */
   readonly retriesJoin?: boolean;
   /**
-   * Whether the server's own storage code is being tested. If so, faults can hit its file operations, and its syncs take
-   * time during recovery too.
+   * Whether the server's own storage code is being tested. If so, faults can hit its file operations, and its syncs
+   * take time during recovery too.
    */
   readonly isUnderTest?: boolean;
   /** The error sent to a new client when the server is at its connection limit. */

@@ -1,6 +1,6 @@
 /**
- * A call is any interaction that a node starts with the outside world: a file operation, a process's request, or a state
- * machine's message. A `call-fault` targets one kind of call.
+ * A call is any interaction that a node starts with the outside world: a file operation, a process's request, or a
+ * state machine's message. A `call-fault` targets one kind of call.
  */
 import type { NodeId } from './ids.ts';
 import type { Micros } from './time.ts';

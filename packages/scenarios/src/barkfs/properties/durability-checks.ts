@@ -70,8 +70,8 @@ export function checkFenceKeepsReplicas(
   const { view, options, report } = context;
   const least = promisedCopies(options, chunk);
   if (chunk.isLeased || chunk.settledVersion < chunk.version || servers.length >= least) return;
-  // If faults hit every guaranteed replica and destroyed a block, the master has no good replica to keep. It may not know
-  // yet that a restart has repaired the block.
+  // If faults hit every guaranteed replica and destroyed a block, the master has no good replica to keep. It may not
+  // know yet that a restart has repaired the block.
   const mayLookLost =
     context.state.ledgers.get(chunk.handle)!.hasReplayedCorrupt || !hasAllBlocks(view, options, chunk);
   if (requiredCopies(view, options, chunk) <= 0 && mayLookLost) return;

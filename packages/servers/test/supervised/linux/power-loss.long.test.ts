@@ -216,16 +216,19 @@ describe('a fault on a file operation', () => {
     return { kind: 'call-fault', nodes: [0], call, action, at: 0, until: 3 * SECOND, ...more };
   };
 
-  it.each([
-    ['write a', 'append a X'],
-    ['truncate a', 'replace a X'],
-    ['truncate a', 'ftruncate a 1'],
-    ['create new', 'append new X'],
-    ['link a', 'link a new'],
-    ['rename a', 'rename a new'],
-    ['unlink folder/b', 'remove folder/b'],
-  ])('makes `%s` fail without a change (%s)', async (call, step) => {
-    expect(await readsOf([`${step}; ${READ_ALL}`], [on(call, 'fail')])).toBe('[failed][old][other][failed]');
+  it('makes any change fail without an effect', async () => {
+    const stepsByCall = {
+      'write a': 'append a X',
+      'truncate a': 'replace a X',
+      'truncate folder/b': 'ftruncate folder/b 1',
+      'create new': 'append new X',
+      'link a': 'link a new',
+      'rename a': 'rename a new',
+      'unlink folder/b': 'remove folder/b',
+    };
+    const faults = Object.keys(stepsByCall).map((call) => on(call, 'fail'));
+    const reads = await readsOf([[...Object.values(stepsByCall), READ_ALL].join('; ')], faults);
+    expect(reads).toBe(`${'[failed]'.repeat(faults.length)}[old][other][failed]`);
   });
 
   it('cuts a write short, and fails only the next one', async () => {

@@ -58,7 +58,7 @@ export const callFault: FaultDefinition<CallFault> = {
     if (action === 'crash-callee' && callees === undefined)
       return 'action is `crash-callee`, which requires `callees`: list the nodes that may lose power after replying';
     if (restartAfterMicros !== undefined && action !== 'fail' && action !== 'cut-write')
-      return `action is \`${action}\`, but \`restartAfterMicros\` only applies to \`fail\` and \`cut-write\`: remove it`;
+      return `action is \`${action}\`, but \`restartAfterMicros\` is only for \`fail\` and \`cut-write\`: remove it`;
     if (survives !== undefined && action !== 'crash' && action !== 'crash-callee')
       return `action is \`${action}\`, which doesn't cut the power: remove \`survives\`, or use the action \`crash\``;
     return undefined;
