@@ -16,11 +16,24 @@ it.each<[object, string]>([
   [{ type: 'file', before: null, after: 4 }, 'file a is restored to 4 bytes'],
   [{ type: 'file', before: 4, after: 4 }, 'a change to file a'],
 ])('the lost write %j is "%s"', (write, text) => {
-  expect(describeLostWrites([{ name: 'a', ...write } as LostWrite])).toBe(`loses unsynced writes: ${text}`);
+  expect(describeLostWrites({ writes: [{ name: 'a', ...write } as LostWrite] })).toBe(`loses unsynced writes: ${text}`);
+});
+
+it("lists a Linux program's last file operations", () => {
+  const lastCalls = [
+    { syscall: 'write', path: 'next', bytes: 4, error: 'short' },
+    { syscall: 'rename', path: 'next', dest: 'log' },
+    { syscall: 'fsync', path: '/data', error: 'unfinished' },
+  ] as const;
+  expect(describeLostWrites({ writes: [], lastCalls })).toBe(
+    'stops after these file operations: ' +
+      'write 4 bytes to next (cut short), rename next to log, fsync /data (unfinished)',
+  );
 });
 
 it('lists each file with lost writes once', () => {
-  expect(describeLostWrites('abacad'.split('').map((name) => ({ type: 'write', name, bytes: 4 })))).toContain(
+  const writes = 'abacad'.split('').map((name): LostWrite => ({ type: 'write', name, bytes: 4 }));
+  expect(describeLostWrites({ writes })).toContain(
     ': 12 bytes of a in 3 writes; 4 bytes of b; 4 bytes of c; 4 bytes of d',
   );
 });

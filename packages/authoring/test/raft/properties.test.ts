@@ -330,7 +330,7 @@ const VIOLATIONS: readonly (readonly [RaftProperty, string, () => ScriptedCluste
   ],
   ['raft/restores-disk', 'the vote is not read', () => cluster(WITH_DISK).stand(0, 1).restart(0, { votedFor: null })],
   [
-    'raft/committed-entries-stay',
+    'raft/committed-on-quorum',
     'a node discards its log because of a torn file',
     () => torn(cluster().commit()).restart(1, { log: [], commitIndex: 0, hasLostData: true }),
   ],

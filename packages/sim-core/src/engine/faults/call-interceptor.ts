@@ -149,8 +149,9 @@ export class CallInterceptor {
     const { position, previousMicros } = chosen;
     this.affectedCalls.push({ position, node: node.id, atMicros: this.#world.nowMicros, previousMicros });
     this.#world.exchanges.noteFault('call-fault', this.#durationOf(position));
-    if (this.#faultAt(position).restartAfterMicros !== undefined)
-      this.#addEffect({ position, node: node.id, failedBoot: node.bootCount });
+    const { restartAfterMicros } = this.#faultAt(position);
+    if (restartAfterMicros !== undefined)
+      this.#addEffect({ position, node: node.id, failedBoot: node.bootCount }, restartAfterMicros);
     return position;
   }
 
@@ -248,7 +249,7 @@ export class CallInterceptor {
   /** Restarts a process as its operator would after a disk error, unless it is being restarted anyway. */
   #restart(node: SimNode, failedBoot: number): void {
     if (node.bootCount !== failedBoot || !(node.isUp || node.hasExited)) return;
-    this.#world.tracer?.within('note', { node: node.name, data: 'is restarted because of its disk error' });
+    this.#world.tracer?.within('note', { node: node.name, data: 'is restarted after its failed call' });
     if (node.hasExited) node.hasExited = false;
     else killProcess(node, this.#world);
     endOutage(node, this.#world);
@@ -260,8 +261,8 @@ export class CallInterceptor {
 
   /** Returns the duration of an effect that starts now, capped at the end of its fault. */
   #durationOf(position: number): Micros {
-    const { durationMicros = 0, restartAfterMicros, until = Infinity } = this.#faultAt(position);
-    return Math.min(restartAfterMicros ?? durationMicros, until - this.#world.nowMicros);
+    const { durationMicros, until = Infinity } = this.#faultAt(position);
+    return Math.min(durationMicros ?? 0, until - this.#world.nowMicros);
   }
 
   #recordHit(position: number, { name }: SimNode, call: Call): void {
@@ -369,8 +370,8 @@ export interface CallFault extends FaultWindow, WithSurvivors {
   /** How long the delay, pause or outage lasts. Default: 0. */
   readonly durationMicros?: Micros;
   /**
-   * For `fail` and `cut-write`, restarts the caller this long after the call, or when the fault ends. Many storage
-   * engines refuse all writes after a disk error until they are restarted. Default: no restart.
+   * Restarts the caller this long after the call, or when the fault ends. Many storage engines refuse all writes after
+   * a disk error until they are restarted. Default: no restart.
    */
   readonly restartAfterMicros?: Micros;
   /** For the `answer` action, the error status that the caller gets instead of a real reply. */

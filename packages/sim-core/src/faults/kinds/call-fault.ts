@@ -28,7 +28,6 @@ export const callFault: FaultDefinition<CallFault> = {
       type: 'micros',
       default: null,
       description: 'time until the calling process is restarted, as after a disk error',
-      details: 'only for `fail` and `cut-write`',
     },
     {
       name: 'code',
@@ -54,18 +53,13 @@ export const callFault: FaultDefinition<CallFault> = {
     },
     SURVIVES_FIELD,
   ],
-  problem({ action, callees, restartAfterMicros, survives }) {
-    if (action === 'crash-callee' && callees === undefined)
-      return 'action is `crash-callee`, which requires `callees`: list the nodes that may lose power after replying';
-    if (restartAfterMicros !== undefined && action !== 'fail' && action !== 'cut-write')
-      return `action is \`${action}\`, but \`restartAfterMicros\` is only for \`fail\` and \`cut-write\`: remove it`;
-    if (survives !== undefined && action !== 'crash' && action !== 'crash-callee')
-      return `action is \`${action}\`, which doesn't cut the power: remove \`survives\`, or use the action \`crash\``;
-    return undefined;
-  },
+  problem: ({ action, callees }) =>
+    action === 'crash-callee' && callees === undefined
+      ? 'action is `crash-callee`, which requires `callees`: list the nodes that may lose power after replying'
+      : undefined,
   impairs({ nodes, action, callees, restartAfterMicros }) {
-    if (action === 'crash-callee') return callees!;
-    return stopsCaller(action) || restartAfterMicros !== undefined ? nodes : [];
+    const callers = stopsCaller(action) || restartAfterMicros !== undefined ? nodes : [];
+    return action === 'crash-callee' ? [...callees!, ...callers] : callers;
   },
   begin: (fault, _nodes, { faults }) => faults.calls.begin(faults.faults.indexOf(fault)),
   step: (_fault, effect, _nodes, { faults }) => faults.calls.step(effect),
