@@ -39,8 +39,10 @@ function scenarioOf(role: string, mistake: string, faults: Faults = 'common'): S
 
 const run = (scenario: Scenario, seed = 0) => callFromEventLoop(() => runSeed(scenario, String(seed)));
 
-it('finds a reply sent before its sync with the default faults, and shows the cause from the log', async () => {
-  const scenario = scenarioOf('server', 'answers-first');
+it('finds a reply sent before its sync with random faults, and shows the cause from the log', async () => {
+  // A failed sync would expose the bug too, but this story is about a power loss.
+  const faults: Faults = { except: ['call-fault'] };
+  const scenario = scenarioOf('server', 'answers-first', faults);
   for (let seed = 0; seed < 200; seed += 2) {
     const failure = failureOf(scenario, await run(scenario, seed));
     if (failure === undefined) continue;
@@ -48,7 +50,7 @@ it('finds a reply sent before its sync with the default faults, and shows the ca
     const text = story!.lines.map((line) => line.text).join('\n');
     expect(text).toMatch(/server loses power.*unsynced writes: 4 bytes of value.*server: recovers.*client: read/s);
     expect(text).not.toContain('serves a request');
-    return expect((await run(scenarioOf('server', 'none'), seed)).verdict).toBe('pass');
+    return expect((await run(scenarioOf('server', 'none', faults), seed)).verdict).toBe('pass');
   }
   expect.unreachable('all seeds have passed');
 });
