@@ -47,6 +47,7 @@ export class ScriptedProcess {
   constructor(options: Partial<RuleOptions> = {}) {
     const defaults: RuleOptions = { isOn: () => true, onError: 'report-exits', longLived: [/^GET \/events/] };
     this.guest.machine.guests = [this.guest];
+    this.guest.machine.main = this.guest;
     this.watched = new WatchedProcess(this.guest, { ...defaults, ...options }, createLiveRules);
   }
 
