@@ -22,8 +22,8 @@ export function mixOf(seed: string, hasFailovers: boolean): RunMix {
 }
 
 /**
- * Like `mixOf`, for Linux programs. Faults can't target their network calls, so many seeds use triggers instead. File
- * operations are the target in half of the seeds, or in an eighth if there are failovers to test too.
+ * Like `mixOf`, for Linux programs. Faults can't target their network calls, so triggers take their place. Half of the
+ * seeds target file operations, or an eighth if there are failovers to test too.
  */
 export function mixOfBlackBoxes(seed: string, hasFailovers: boolean, hasFileCalls = false): RunMix {
   const number = Number(numberOf(seed) % 2n ** 32n);

@@ -92,7 +92,7 @@ export class Relay implements Device<RelayInput, RelayAction[]>, DataSource {
     const { exit } = this.#link;
     if (exit === undefined) this.#time.scheduleTick(protocolMicros);
     else this.#exit(exit);
-    // What the server sent before the fault must still leave its node.
+    // The server's earlier output must leave its node before the fault stops it.
     if (this.#fileCalls.isHeld) this.#actions.push({ type: 'flush' });
     return this.#actions.splice(0);
   }

@@ -87,7 +87,7 @@ export interface ServerRequest extends ServerClock {
   readonly stalls?: { readonly ppm: number; readonly maxMicros: Micros };
   /** Set to hold the server before each call that changes its data directory. See `ServerReply.fileCall`. */
   readonly reportsFileCalls?: true;
-  /** Only for `continue`: what happens to the call that the server is about to make. By default, it goes ahead. */
+  /** Only for `continue`: a fault's effect on the call that the server is about to make. Default: none. */
   readonly decision?: CallDecision | undefined;
 }
 

@@ -47,7 +47,7 @@ function reportFailure(watched: WatchedProcess): void {
   const { guest, options } = watched;
   const { uncaught, probe } = guest;
   const isDeclared = options.onError === 'restart' || (options.onError === 'report' && uncaught === undefined);
-  // Stopping is the only safe response to some disk errors. What counts is the data after the restart.
+  // Stopping is the only safe response to some disk errors. The checks still see the data after the restart.
   const isAllowed = isDeclared || (watchedOf(guest.machine.main).hasHadDiskError && !isAccident(guest));
   const isReported = !isAllowed && options.isOn('process/no-crash');
   const policy = uncaught === undefined ? 'report' : 'restart';

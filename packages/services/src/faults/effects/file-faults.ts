@@ -5,7 +5,7 @@ import { BLOCK_BYTES } from '@barksim/sim-core/internal';
 import { fileKind } from '@barksim/wire';
 import { watchedOf } from '../../watch/watched-process.ts';
 
-/** What happens to one file operation. It goes ahead as usual if no field is set. */
+/** A fault's effect on one file operation. The operation goes ahead as usual if no field is set. */
 export interface FileCallFate extends Partial<Pick<Interference, 'describe'>> {
   readonly error?: FileCallFault;
   /** Call this once the operation has finished. It throws to kill the process, unless the fault has ended by then. */
