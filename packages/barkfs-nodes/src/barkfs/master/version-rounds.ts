@@ -162,11 +162,12 @@ function completeRound(master: Master, coordination: ChunkCoordination, round: V
   const { handle } = coordination;
   const now = host.clock.monotonic();
   const chunk = master.machine.chunks.get(handle)!;
-  const goodCount = countGood(coordination, round.servers);
   // A server that has the lost block may have registered during the round.
   const settlesRemains = round.settlesRemains && findLostBlocks(master, chunk, now).length > 0;
   // Corrupt replicas that are only used to assemble a copy may differ, because strict reads never see them.
-  const mustBeEqual = rules.needsEqualReplicas(master.options.barkfs) && (goodCount > 0 || settlesRemains);
+  // A replica that the master has forgotten since it adopted the version may come back intact, so it has to match.
+  const areAllCorrupt = replicasOn(coordination, round.servers).filter(isCorrupt).length === round.servers.length;
+  const mustBeEqual = rules.needsEqualReplicas(master.options.barkfs) && (!areAllCorrupt || settlesRemains);
   if (mustBeEqual && new Set(round.digests).size > 1) {
     host.probe.sometimes('barkfs/unequal-replicas');
     // The new round may exclude the primary. If it already gave up its lease, don't make writers wait for the expiry.
@@ -175,9 +176,8 @@ function completeRound(master: Master, coordination: ChunkCoordination, round: V
     return;
   }
   const isLeased = round.purpose === 'lease';
-  // A corrupt replica may have been deleted since it adopted the version, so only count the ones that are still known.
-  const keptCount = replicasOn(coordination, round.servers).filter((replica) => !isCorrupt(replica)).length;
-  const isSettled = isLeased || settlesRemains || rules.fenceSettles(keptCount, chunk, master.options.barkfs);
+  const goodCount = countGood(coordination, round.servers);
+  const isSettled = isLeased || settlesRemains || rules.fenceSettles(goodCount, chunk, master.options.barkfs);
   if (!isSettled) host.probe.sometimes('barkfs/unsettled-fence');
   if (settlesRemains) host.probe.sometimes('barkfs/remains-settled');
   master.leading.versions.granted.push({ handle, version: round.version, isLeased, isSettled });
@@ -188,8 +188,9 @@ function replicasOn({ replicas }: ChunkCoordination, servers: readonly NodeId[])
   return replicas.filter(({ server }) => servers.includes(server));
 }
 
+/** Counts the intact replicas on these servers. A replica that was deleted after it adopted the version doesn't count. */
 function countGood(coordination: ChunkCoordination, servers: readonly NodeId[]): number {
-  return servers.length - replicasOn(coordination, servers).filter(isCorrupt).length;
+  return replicasOn(coordination, servers).filter((replica) => !isCorrupt(replica)).length;
 }
 
 /**
