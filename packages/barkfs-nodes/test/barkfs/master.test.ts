@@ -134,6 +134,31 @@ describe('a master', () => {
     expect(findLostBlocks(master, chunk, master.leading.settledAt)).toEqual(lost);
   });
 
+  it('does not declare a block lost while an abandoned clone may have saved it', () => {
+    createChunk();
+    for (const server of SERVERS) adopted(server, 1);
+    settle();
+    const master = { ...state, options: { ...state.options, barkfs: OPTIONS } } as MasterNode;
+    const chunk = { ...master.machine.chunks.get(1)!, version: 1, settledVersion: 1 };
+    function reportCorruption(server: number): void {
+      const { session, acceptedAt } = master.leading.servers.get(server)!;
+      const changed = [{ handle: 1, version: 1, digest: 0, corruptBlocks: [0] }];
+      const about = { changed, extend: [], freeBytes: 1e9, diskIsFull: false };
+      deliver({ type: 'heartbeat', session, acceptedAt, sentAt: host.monotonicMicros, ...about }, server);
+      settle();
+    }
+    host.monotonicMicros = master.leading.settledAt;
+    coordinationOf(master, 1).clone = { version: 1, sources: [1], target: 3, startedAt: host.monotonicMicros };
+
+    SERVERS.forEach(reportCorruption);
+    expect(coordinationOf(master, 1).clone).toBeNull();
+    expect(findLostBlocks(master, chunk, host.monotonicMicros)).toEqual([]);
+
+    host.monotonicMicros += 2 * OPTIONS.cloneTimeoutMicros;
+    SERVERS.forEach(reportCorruption);
+    expect(findLostBlocks(master, chunk, host.monotonicMicros)).toEqual([0]);
+  });
+
   it('redirects clients and chunk servers if it is not the leader', () => {
     boot();
     const stat: BarkfsMessage = { type: 'query-namespace', request: 2, query: 'stat', path: '/a' };

@@ -4,7 +4,7 @@ import { corruptOnAll, isCorrupt } from '../corrupt-blocks.ts';
 import type { ReplicaReport, ServerReport } from '../messages.ts';
 import { recordReplica, removeReplica, removeServer } from './chunk-directory.ts';
 import { acceptHeldLease, extendLeases } from './leases.ts';
-import { findReplica, sendOrder } from './master-context.ts';
+import { abandonClone, findReplica, sendOrder } from './master-context.ts';
 import type { Master } from './master-state.ts';
 
 type ReportOf<Type extends ServerReport['type']> = Extract<ServerReport, { type: Type }>;
@@ -51,6 +51,9 @@ export function onHeartbeat(master: Master, message: ReportOf<'heartbeat'>, serv
   live.diskIsFull = message.diskIsFull;
   live.recentCreations = 0;
   for (const report of message.changed) applyReport(master, server, message.sentAt, report);
+  master.leading.abandonedClones = master.leading.abandonedClones.filter(
+    ({ target, endsAt }) => target !== server || live.heardAt < endsAt,
+  );
   // If the server's disk is full, let its leases expire so that another server can become the primary.
   const extended = live.diskIsFull ? [] : extendLeases(master, message.extend, server);
   sendOrder(master, server, { type: 'heartbeat-reply', sentAt: message.sentAt, extended });
@@ -67,7 +70,7 @@ function applyReport(master: Master, server: NodeId, sentAt: Micros, report: Rep
   if (!isCorrupt(report) || coordination === undefined) return;
   const sources = coordination.replicas.filter((replica) => coordination.clone?.sources.includes(replica.server));
   // The sources can no longer supply every block, so cancel the clone and choose again.
-  if (corruptOnAll(sources).length > 0) coordination.clone = null;
+  if (corruptOnAll(sources).length > 0) abandonClone(master, coordination);
   if (!wasCorrupt) master.host.probe.sometimes('barkfs/corrupt-replica-reported');
 }
 

@@ -4,6 +4,7 @@ import { isCorrupt } from '../corrupt-blocks.ts';
 import type { OrderBody } from '../messages.ts';
 import type { ChunkMetadata } from '../metadata/master-metadata.ts';
 import type { ChunkHandle } from '../metadata/operations.ts';
+import { cloneMicros } from '../options.ts';
 import type { MasterRules } from './master-rules.ts';
 import {
   isBusy,
@@ -60,4 +61,12 @@ export function sessionOf(master: MasterNode, server: NodeId): number | undefine
 export function sendOrder(master: Master, server: NodeId, order: OrderBody): void {
   const session = sessionOf(master, server);
   if (session !== undefined) master.host.send(server, { session, term: master.currentTerm, ...order });
+}
+
+/** Stops waiting for a chunk's clone. The target isn't told, and may already have all the data that it needs. */
+export function abandonClone({ leading, options, host }: Master, coordination: ChunkCoordination): void {
+  const { barkfs } = options;
+  const endsAt = host.clock.monotonic() + barkfs.cloneTimeoutMicros + cloneMicros(barkfs, barkfs.chunkBytes);
+  leading.abandonedClones.push({ handle: coordination.handle, target: coordination.clone!.target, endsAt });
+  coordination.clone = null;
 }

@@ -60,6 +60,8 @@ export interface LeadingState {
   revoking: Map<string, Micros>;
   /** The chunks to check on each tick, which include all those for which `isBusy` is true. */
   busy: Set<ChunkHandle>;
+  /** Clones that the master no longer waits for, but which may still turn out to have produced a replica. */
+  abandonedClones: AbandonedClone[];
   versions: VersionBatch;
   /** New chunks whose log entry is not committed yet. */
   additions: ChunkAddition[];
@@ -172,6 +174,13 @@ export interface ActiveClone {
   readonly startedAt: Micros;
 }
 
+export interface AbandonedClone {
+  readonly handle: ChunkHandle;
+  readonly target: NodeId;
+  /** The time by which the target has finished or given up. Its next heartbeat says which. */
+  readonly endsAt: Micros;
+}
+
 /**
  * A client that is waiting for a chunk's location. A writer needs a primary. A reader needs either a primary or a new
  * version that blocks writes, which makes it safe to read from any replica.
@@ -206,6 +215,7 @@ export function newLeadingState(metadata: MasterMetadata, options: BarkfsOptions
     nextMovesAt: now,
     revoking: new Map(),
     busy: new Set(),
+    abandonedClones: [],
     versions: { granting: [], granted: [], isCommitting: false },
     additions: [],
     expiring: [],

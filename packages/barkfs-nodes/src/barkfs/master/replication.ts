@@ -4,7 +4,7 @@ import type { ServerReport } from '../messages.ts';
 import { recordReplica } from './chunk-directory.ts';
 import { serveWaitingClients } from './chunk-requests.ts';
 import { assemblySources } from './damaged-chunks.ts';
-import { currentServers, endChecksIfIdle, sendOrder } from './master-context.ts';
+import { abandonClone, currentServers, endChecksIfIdle, sendOrder } from './master-context.ts';
 import type { ServerLoad } from './master-rules.ts';
 import type { ChunkCoordination, Master, MasterNode } from './master-state.ts';
 import { moveTargets } from './moves.ts';
@@ -173,7 +173,7 @@ export function checkClone(master: Master, coordination: ChunkCoordination): voi
   const clone = coordination.clone;
   const now = master.host.clock.monotonic();
   if (clone !== null && master.rules.cloneIsLost(clone, now, master.options.barkfs)) {
-    coordination.clone = null;
+    abandonClone(master, coordination);
     coordination.nextCloneAt = now + master.options.barkfs.roundTimeoutMicros;
     master.host.probe.sometimes('barkfs/clone-given-up');
   }

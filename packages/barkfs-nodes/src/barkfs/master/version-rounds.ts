@@ -188,7 +188,7 @@ function replicasOn({ replicas }: ChunkCoordination, servers: readonly NodeId[])
   return replicas.filter(({ server }) => servers.includes(server));
 }
 
-/** Counts the intact replicas on these servers. A replica that was deleted after it adopted the version doesn't count. */
+/** Counts the intact replicas on these servers. One that was deleted after it adopted the version doesn't count. */
 function countGood(coordination: ChunkCoordination, servers: readonly NodeId[]): number {
   return replicasOn(coordination, servers).filter((replica) => !isCorrupt(replica)).length;
 }
