@@ -59,6 +59,7 @@ export function exploreScope(
     plan: { settings, nodeCounts, faults: [], isExplored: true },
     bounds: { crashes: faults.allows('crash') ? 1 : 0, ...bounds },
     servers,
+    hasDiskErrors: faults.draws('call-fault') && faults.allowsKills,
     symmetric: [...new Set(symmetric)].map((group) => cluster.roster.groups[group] ?? []),
     stopsClocks: stopClocks,
     ...(within !== undefined && { isWithin: (view) => within(cluster.view(view)) }),

@@ -5,12 +5,13 @@ import {
   type Fault,
   type Intervention,
   type Micros,
+  type NodeId,
   type Plan,
   type RunReport,
   type Scenario,
   type ExploreScope,
 } from '@barksim/sim-core';
-import { timerEvent, type Effect } from './node-states.ts';
+import { timerEvent, type Crash, type Effect } from './node-states.ts';
 import type { FoundViolation } from './search.ts';
 
 /** Virtual time between a counterexample's events. It is long enough for a disk sync to finish. */
@@ -46,6 +47,18 @@ function timeOf(step: number): Micros {
   return (step + 1) * STEP_MICROS;
 }
 
+function faultOf(crash: Crash, nodes: readonly NodeId[], step: number): Fault {
+  if ('call' in crash) {
+    const { isRestarted, ...call } = crash;
+    const restart = isRestarted && { restartAfterMicros: CRASH_MICROS };
+    const window = { at: timeOf(step) - 1, until: timeOf(step + 1) - 1 };
+    return { kind: 'call-fault', nodes, action: 'fail', ...call, ...restart, ...window };
+  }
+  // Crash after the handler has run, but before its writes are durable.
+  const at = timeOf(step) + 1;
+  return { kind: 'crash', nodes, ...(crash.survives !== 'nothing' && crash), at, until: at + CRASH_MICROS };
+}
+
 /** A message or timer that has been sent or set, but not yet handled. */
 interface Pending {
   /** Identifies the message or timer in a plan, such as `n1>n2 vote #2` for the second vote from n1 to n2. */
@@ -77,12 +90,7 @@ class PathSchedule {
         this.#interventions.push({ on: handled.on, action: 'at', atMicros: timeOf(step) });
       }
       const { effects, crash } = outcome;
-      if (crash !== undefined) {
-        // Crash after the handler has run, but before its writes are durable.
-        const at = timeOf(step) + 1;
-        const survivors = crash.survives !== 'nothing' && { survives: crash.survives };
-        this.#faults.push({ kind: 'crash', nodes: [node], ...survivors, at, until: at + CRASH_MICROS });
-      }
+      if (crash !== undefined) this.#faults.push(faultOf(crash, [node], step));
       for (const effect of effects) this.#add(node, effect);
     }
     for (const [place, { on, isTimer }] of this.#pending.entries()) {

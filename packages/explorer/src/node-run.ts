@@ -1,6 +1,7 @@
 /** Runs a single event on a node and records its effects. Clocks are frozen, because only event order matters. */
 import {
   ContractError,
+  DiskError,
   type Host,
   type Micros,
   type NodeClock,
@@ -14,6 +15,7 @@ import {
   type Typed,
   readAlways,
 } from '@barksim/sim-core';
+import { SYNC_CALL } from '@barksim/sim-core/internal';
 import { SearchDisk, type DiskData } from './search-disk.ts';
 
 /** A node between two events, as plain data. */
@@ -64,6 +66,8 @@ export class NodeRun implements Host {
   finding: StepViolation | undefined;
   nowMicros: Micros = 0;
   hasReadClock = false;
+  /** Whether the program has stopped, because it didn't catch a disk error. */
+  hasStopped = false;
   /** Messages that the node sent to itself. They bypass the network. */
   readonly #own: Typed[] = [];
   readonly #awaitingSync: (() => void)[] = [];
@@ -81,6 +85,7 @@ export class NodeRun implements Host {
     if (snapshot !== undefined) return;
     spec.program.format?.(this.disk, id, spec.options);
     this.disk.endSync();
+    this.disk.calls.length = 0;
   }
 
   get snapshot(): NodeSnapshot {
@@ -107,18 +112,31 @@ export class NodeRun implements Host {
   /** Delivers the messages that the node sent to itself. Returns whether a sync must complete before the next event. */
   settle(): boolean {
     while (this.#own.length > 0 && this.finding === undefined) this.handleMessage(this.id, this.#own.shift()!);
-    return this.disk.isSyncing && this.finding === undefined;
+    return this.disk.isSyncing && this.finding === undefined && !this.hasStopped;
   }
 
   endSync(): void {
+    const { program } = this.#spec;
+    if (program.onSyncFailed !== undefined && this.disk.fails(SYNC_CALL.kind)) {
+      this.disk.failSync();
+      this.#awaitingSync.length = 0;
+      const error = new DiskError('EIO', 'sync', `the disk of ${this.#spec.name}`);
+      return this.#attempt(() => program.onSyncFailed!(this.#state, error, this));
+    }
     this.disk.endSync();
     // Actions that are added in the meantime wait for the next sync.
-    for (let left = this.#awaitingSync.length; left > 0; left -= 1) this.#awaitingSync.shift()!();
+    for (let left = this.#awaitingSync.length; left > 0 && !this.hasStopped; left -= 1) this.#awaitingSync.shift()!();
   }
 
   /** Discards the node's state, its timers and all but the oldest `keptCount` unsynced writes, then reboots it. */
   crash(keptCount: number): void {
     this.disk.losePower(keptCount);
+    this.restart();
+  }
+
+  /** Starts a new process, which keeps the unsynced writes. */
+  restart(): void {
+    this.hasStopped = false;
     this.#timers.clear();
     this.#own.length = 0;
     this.#awaitingSync.length = 0;
@@ -126,10 +144,12 @@ export class NodeRun implements Host {
   }
 
   #attempt(handler: () => void): void {
+    if (this.hasStopped) return;
     try {
       handler();
     } catch (error) {
       if (error instanceof ContractError) throw error;
+      if (error instanceof DiskError && this.disk.failingCall !== undefined) return void (this.hasStopped = true);
       const seen = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
       this.finding ??= { property: 'node/no-exception', seen };
     }

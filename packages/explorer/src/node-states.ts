@@ -46,14 +46,15 @@ export interface StepOutcome {
   readonly sent: readonly number[];
   readonly historySteps: readonly HistoryStep[];
   readonly finding: StepViolation | undefined;
-  /** Set if the node crashed, either in a crash event or while the event's writes were still unsynced. */
+  /** Set if the node lost power during or instead of the event, or got a disk error. Both count as a crash. */
   readonly crash: Crash | undefined;
   readonly effects: readonly Effect[];
 }
 
-interface Crash {
-  readonly survives: Survivors;
-}
+export type Crash =
+  | { readonly survives: Survivors }
+  /** The event's Nth call of this kind failed. If the program stopped, it was restarted. */
+  | { readonly call: string; readonly occurrence: number; readonly isRestarted: boolean };
 
 export interface KnownMessage {
   readonly from: NodeId;
@@ -67,6 +68,12 @@ export interface NodeEvent {
   readonly node: NodeId;
   readonly state: number;
   readonly event: number;
+}
+
+/** How one execution of a handler differs from the usual one. */
+interface Conditions {
+  readonly nowMicros?: Micros;
+  readonly failingCall?: number;
 }
 
 /** Called once for each combination of node state and event, after the handler has run. */
@@ -148,6 +155,7 @@ export class NodeStates {
   #findOutcomes(handled: NodeEvent): StepOutcome[] {
     const outcomes = new Map<string, StepOutcome>();
     const choices = new Choices();
+    let callCount = 0;
     const add = (run: NodeRun, crash?: Crash): void => {
       const outcome = this.#outcomeOf(run, crash);
       const { next, sent, historySteps, finding } = outcome;
@@ -177,14 +185,34 @@ export class NodeStates {
       endAllSyncs(run);
       if (run.hasReadClock) this.#assertTimeIndependent(handled, run, choices);
       add(run);
+      callCount = Math.max(callCount, run.disk.calls.length);
     } while (choices.advance());
+    // As in a normal run, faults start after the first boot.
+    if (this.#mayCrash && this.#scope.hasDiskErrors === true && handled.event !== BOOT)
+      for (let position = 0; position < callCount; position += 1) this.#failCall(handled, position, add);
     return [...outcomes.values()];
+  }
+
+  /** Finds the outcomes of an event in which the write or sync at this position fails. */
+  #failCall(handled: NodeEvent, position: number, add: (run: NodeRun, crash: Crash) => void): void {
+    const choices = new Choices();
+    do {
+      const run = this.#execute(handled, choices, { failingCall: position });
+      endAllSyncs(run);
+      const calls = run.disk.calls.slice(0, position + 1);
+      const call = calls[position];
+      if (call === undefined) continue;
+      const isRestarted = run.hasStopped;
+      if (isRestarted) run.restart();
+      endAllSyncs(run);
+      add(run, { call, occurrence: calls.filter((each) => each === call).length, isRestarted });
+    } while (choices.advance());
   }
 
   /** Throws ContractError if the handler behaves differently at a later time. A node may still record its boot time. */
   #assertTimeIndependent(handled: NodeEvent, run: NodeRun, choices: Choices): void {
     if (this.#scope.stopsClocks === true || handled.event === BOOT) return;
-    const later = this.#execute(handled, choices.repeat(), LATER_MICROS);
+    const later = this.#execute(handled, choices.repeat(), { nowMicros: LATER_MICROS });
     endAllSyncs(later);
     const resultOf = ({ id, snapshot, effects, historySteps, finding }: NodeRun): string =>
       encode([this.#relevantPart(id, snapshot), effects, historySteps, finding?.property]);
@@ -196,10 +224,15 @@ export class NodeStates {
     );
   }
 
-  #execute({ node, state, event }: NodeEvent, choices: Choices, nowMicros: Micros = 0): NodeRun {
+  #execute(
+    { node, state, event }: NodeEvent,
+    choices: Choices,
+    { nowMicros = 0, failingCall }: Conditions = {},
+  ): NodeRun {
     const snapshot = state === UNBOOTED ? undefined : (parseTaggedJson(this.#texts[state]!) as NodeSnapshot);
     const run = new NodeRun(node, this.#nodes[node]!, this.#nodes.length, choices, snapshot);
     run.nowMicros = nowMicros;
+    run.disk.failingCall = failingCall;
     // A crash has no handler.
     if (event === CRASH) return run;
     if (event === BOOT) {

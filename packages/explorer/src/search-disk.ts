@@ -1,5 +1,14 @@
 /** A node's disk during an exhaustive state-space search, stored as plain data. */
-import { ContractError, type Cell, type Disk, type DurableView, type File, type Log } from '@barksim/sim-core';
+import {
+  ContractError,
+  DiskError,
+  type Cell,
+  type Disk,
+  type DurableView,
+  type File,
+  type Log,
+} from '@barksim/sim-core';
+import { diskCallOf, type DiskMethod } from '@barksim/sim-core/internal';
 
 export interface DiskData {
   readonly logs: Record<string, LogData>;
@@ -18,6 +27,10 @@ export class SearchDisk implements Disk {
   earlier: DiskData[];
   /** Whether the program has asked for a sync. */
   isSyncing = false;
+  /** The kinds of the writes and syncs so far, as a `call-fault` names them. */
+  readonly calls: string[] = [];
+  /** The position in `calls` of the one that fails, if any. */
+  failingCall: number | undefined;
 
   constructor(data: DiskData = { logs: {}, cells: {} }, earlier: readonly DiskData[] = []) {
     this.data = data;
@@ -46,18 +59,36 @@ export class SearchDisk implements Disk {
     this.isSyncing = false;
   }
 
-  readonly #beforeWrite = (): void => void this.earlier.push(copyOf(this.data));
+  /** Records a call, and returns whether it fails. */
+  fails(kind: string): boolean {
+    return this.calls.push(kind) - 1 === this.failingCall;
+  }
+
+  /** Undoes the unsynced writes in place, because the program may still hold its logs and cells. */
+  failSync(): void {
+    const { logs, cells } = this.earlier[0] ?? copyOf(this.data);
+    for (const [name, log] of Object.entries(this.data.logs)) Object.assign(log, logs[name] ?? emptyLog());
+    for (const name of this.cellNames()) delete this.data.cells[name];
+    Object.assign(this.data.cells, cells);
+    this.endSync();
+  }
+
+  #beforeWrite(method: DiskMethod, name: string): void {
+    if (this.fails(diskCallOf(method, name).kind)) throw new DiskError('EIO', 'write', name);
+    this.earlier.push(copyOf(this.data));
+  }
 
   cell<Value>(name: string): Cell<Value> {
     const { cells } = this.data;
     return {
       read: () => cells[name] as Value | undefined,
       write: (value) => {
-        this.#beforeWrite();
+        this.#beforeWrite('write', name);
         cells[name] = value;
       },
       remove: () => {
-        this.#beforeWrite();
+        if (cells[name] === undefined) return;
+        this.#beforeWrite('remove', name);
         delete cells[name];
       },
     };
@@ -68,8 +99,8 @@ export class SearchDisk implements Disk {
   }
 
   log<Record>(name: string): Log<Record> {
-    const data = (this.data.logs[name] ??= { firstIndex: 1, records: [] });
-    return new SearchLog(name, data, this.#beforeWrite) as Log<any>;
+    const data = (this.data.logs[name] ??= emptyLog());
+    return new SearchLog(name, data, (method) => this.#beforeWrite(method, name)) as Log<any>;
   }
 
   file(name: string): File {
@@ -90,9 +121,9 @@ export class SearchDisk implements Disk {
 class SearchLog implements Log<unknown> {
   readonly #name: string;
   readonly #data: LogData;
-  readonly #onWrite: () => void;
+  readonly #onWrite: (method: DiskMethod) => void;
 
-  constructor(name: string, data: LogData, onWrite: () => void) {
+  constructor(name: string, data: LogData, onWrite: (method: DiskMethod) => void) {
     this.#name = name;
     this.#data = data;
     this.#onWrite = onWrite;
@@ -115,30 +146,34 @@ class SearchLog implements Log<unknown> {
   }
 
   append(record: unknown): number {
-    this.#onWrite();
+    this.#onWrite('append');
     this.#data.records.push(record);
     return this.lastIndex;
   }
 
   rewrite(index: number): void {
     void this.get(index);
-    this.#onWrite();
+    this.#onWrite('rewrite');
   }
 
   truncateFrom(index: number): void {
     if (index < this.firstIndex)
       throw new RangeError(`log ${this.#name} cannot be truncated from ${index}: it starts at ${this.firstIndex}`);
     if (index > this.lastIndex) return;
-    this.#onWrite();
+    this.#onWrite('truncateFrom');
     this.#data.records.length = index - this.firstIndex;
   }
 
   compactTo(index: number): void {
     if (index <= this.firstIndex) return;
-    this.#onWrite();
+    this.#onWrite('compactTo');
     this.#data.records.splice(0, index - this.firstIndex);
     this.#data.firstIndex = index;
   }
+}
+
+function emptyLog(): LogData {
+  return { firstIndex: 1, records: [] };
 }
 
 /** Copies only the containers, since records and cell values are immutable. */

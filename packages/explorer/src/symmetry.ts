@@ -57,7 +57,7 @@ export class Symmetry {
   #shapeOf(outcome: StepOutcome, nodes?: readonly NodeId[]): string {
     const { next, historySteps, finding, crash } = outcome;
     const sent = this.#byReceiver(outcome, nodes).map(({ to, type }) => [to, type]);
-    return encode([sent, this.#nodes.timersOf(next), historySteps, finding?.property, crash?.survives]);
+    return encode([sent, this.#nodes.timersOf(next), historySteps, finding?.property, crash]);
   }
 
   #byReceiver({ sent }: StepOutcome, nodes?: readonly NodeId[]): { number: number; to: NodeId; type: string }[] {

@@ -1,5 +1,5 @@
 import { always, defineScenario, eventually, program, type Node } from '@barksim/authoring';
-import type { NodeId } from '@barksim/sim-core';
+import type { FaultKind, NodeId, NodeProgram } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { explore } from '../src/index.ts';
 
@@ -82,6 +82,54 @@ it('finds a crash between two writes of one handler', () => {
     defineScenario({ name: 'bank', nodes: { bank }, faults: ['crash'], duration: '1s', checks }),
   );
   expect(report?.plan.faults).toMatchObject([{ kind: 'crash', survives: 'prefix' }]);
+});
+
+describe('disk errors', () => {
+  type Mistake = 'ignores a failed write' | 'ignores a failed sync' | 'none';
+
+  function storeWith(mistake: Mistake, faults: readonly FaultKind[] = ['crash', 'call-fault']) {
+    const store: NodeProgram<{ isLost: boolean }, never, { type: 'save' | 'confirm' }, undefined> = {
+      kind: 'store',
+      messageTypes: [],
+      timerTypes: ['save', 'confirm'],
+      start(host) {
+        host.after(10_000, { type: 'save' });
+        return { isLost: false };
+      },
+      onMessage() {},
+      onTimer(state, { type }, host) {
+        const cell = host.disk.cell('value');
+        if (type === 'confirm') return void (state.isLost = cell.read() !== 1);
+        try {
+          cell.write(1);
+        } catch (error) {
+          if (mistake !== 'ignores a failed write') throw error;
+        }
+        host.whenDurable({ type: 'confirm' });
+      },
+      onSyncFailed(_state, error, host) {
+        if (mistake !== 'ignores a failed sync') throw error;
+        host.whenDurable({ type: 'confirm' });
+      },
+    };
+    const checks = [always('confirmed values are saved', ({ store }) => !store.state.isLost || 'it is lost')];
+    return defineScenario({ name: 'store', nodes: { store }, faults, duration: '1s', checks });
+  }
+
+  it.each([
+    ['ignores a failed write', 'write value'],
+    ['ignores a failed sync', 'sync disk'],
+  ] as const)('expose a program that %s', (mistake, call) => {
+    expect(explore(storeWith(mistake)).report?.plan.faults).toMatchObject([{ action: 'fail', call }]);
+  });
+
+  it('may stop a program', () => {
+    expect(explore(storeWith('none')).end).toBe('complete');
+  });
+
+  it("don't happen if the scenario's faults leave out `call-fault`", () => {
+    expect(explore(storeWith('ignores a failed write', ['crash'])).end).toBe('complete');
+  });
 });
 
 it('reports when it stops at the state limit', () => {

@@ -13,6 +13,7 @@ import type { ProgramFaultKind } from '../faults/program-faults.ts';
 import type { NodeId } from '../values/ids.ts';
 import type { Intervention } from '../interventions/intervention.ts';
 import type { Rounds, RoundScope } from '../engine/faults/rounds.ts';
+import type { Survivors } from '../values/survivors.ts';
 import type { NodeKind } from '../contract/node-kind.ts';
 import type { FindingPolicy, RuleFinding, Severities } from '../properties/findings.ts';
 import type { Obligation } from '../properties/obligation.ts';
@@ -160,6 +161,8 @@ export interface ExploreScope {
    * such states.
    */
   readonly losesMessages: boolean;
+  /** Whether a server's write or sync can fail. That counts as one of the crashes in `bounds`. Default: false. */
+  readonly hasDiskErrors?: boolean;
   /** Groups of interchangeable nodes. Default: none. */
   readonly symmetric?: readonly (readonly NodeId[])[];
   /** Whether handlers may read clocks, which are frozen during the search. By default, such handlers are rejected. */
@@ -221,6 +224,8 @@ export interface Scenario extends FindingPolicy {
    * if it may not add any.
    */
   roundScopeOf?(plan: Plan): RoundScope | undefined;
+  /** Lists what the power losses in such rounds may leave of unsynced writes. Default: only `nothing`. */
+  survivorsOf?(plan: Plan, scope: RoundScope): readonly Survivors[];
   /** Adds a final phase in which faults stop on some nodes, which must then make progress. Absent if unsupported. */
   readonly withLiveness?: ((plan: Plan, streams: RandomStreams) => Plan) | undefined;
   /**
