@@ -51,19 +51,29 @@ export function listChanges(facts: readonly Fact[], node: string, path: string):
   return changes.filter(({ call }) => names.has(call.file!.path));
 }
 
-/**
- * Returns the call that truncated, replaced or deleted the file after `write`, or an empty list if none did. If the
- * file was renamed in between, the list starts with the last rename.
- */
+/** Like `findErasureIn`, for the file that a traced call has written. */
 export function findErasure(facts: readonly Fact[], write: CallFact): CallFact[] {
-  let moves: CallFact[] = [];
-  let name = write.call.file!.path;
-  for (const fact of listFileChanges(facts, write.node).filter(({ at }) => at.order > write.at.order)) {
-    const { action, path, to } = fact.call.file!;
-    if (to === name || (path === name && ERASING.has(action))) return [...moves, fact];
-    if (path !== name || to === undefined) continue;
-    name = to;
-    moves = [fact];
+  const later = listFileChanges(facts, write.node).filter(({ at }) => at.order > write.at.order);
+  return findErasureIn(later, write.call.file!.path, ({ call }) => call.file!);
+}
+
+/**
+ * Returns the first call that truncated, replaced or deleted a file, or an empty list if none did. If the file was
+ * renamed in between, the list starts with the last rename.
+ */
+export function findErasureIn<Call>(
+  calls: readonly Call[],
+  firstName: string,
+  changeOf: (call: Call) => { readonly action: string; readonly path: string; readonly to?: string | undefined },
+): Call[] {
+  let moves: Call[] = [];
+  let name = firstName;
+  for (const call of calls) {
+    const { action, path, to } = changeOf(call);
+    if (to === name || (path === name && ERASING.has(action))) return [...moves, call];
+    if (path !== name || action !== 'rename') continue;
+    name = to!;
+    moves = [call];
   }
   return [];
 }

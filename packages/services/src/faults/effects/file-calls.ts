@@ -1,20 +1,7 @@
 /** Traces a Node.js process's file operations, and applies any `call-fault` to those that change a file. */
 import type { FileCall, FileCallFault, Guest } from '@barksim/processes';
-import type { FileTracer } from '../../watch/activity/file-tracer.ts';
+import { CHANGING, type FileTracer } from '../../watch/activity/file-tracer.ts';
 import { FileFaults } from './file-faults.ts';
-
-/** The system calls that modify files or directories. `open` and `mkdir` also count if they set `isWriting`. */
-const CHANGING: ReadonlySet<string> = new Set([
-  'write',
-  'ftruncate',
-  'fsync',
-  'rename',
-  'link',
-  'symlink',
-  'unlink',
-  'mkdtemp',
-  'rmdir',
-]);
 
 export class FileCalls {
   readonly #faults: FileFaults;

@@ -7,8 +7,21 @@ import type { GuestActivity } from './guest-activity.ts';
 import { currentContext, type Context } from './origins.ts';
 import type { TracedCall } from './traced-call.ts';
 
-/** System calls that are always traced. Others, such as `open`, are only traced if they fail or return data. */
-const CHANGING: ReadonlySet<string> = new Set(['write', 'ftruncate', 'fsync', 'rename', 'link', 'unlink', 'rmdir']);
+/**
+ * The system calls that always modify a file or directory, and are always traced. Others, such as `open`, are only
+ * traced if they fail or return data.
+ */
+export const CHANGING: ReadonlySet<string> = new Set([
+  'write',
+  'ftruncate',
+  'fsync',
+  'rename',
+  'link',
+  'symlink',
+  'unlink',
+  'mkdtemp',
+  'rmdir',
+]);
 /** System calls whose failures are only traced after a fault, because programs use them to look for files. */
 const SEARCHING = /^(?:l?stat|access|realpath|readlink|mkdir|scandir|close)$/;
 const NOT_DATA = /^\/(?:dev|proc|sys)\/|(?:^|\/)node_modules\//;
