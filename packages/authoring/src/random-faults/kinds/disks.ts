@@ -37,7 +37,7 @@ export const DISKS: Generators = {
       const { cluster, random } = drawing;
       const restarts = cluster.allowsKills === true && cluster.nodeKinds?.some(({ isBlackBox }) => isBlackBox) === true;
       const window = endBeforeRestarts(drawing);
-      // What a program appends between the error and its restart can end up behind a partial record.
+      // Records that are appended between the error and the restart can end up behind a partial one.
       const restart = restarts && {
         fullMicros: Math.ceil(((window.until - window.at) * random.int(25, 100)) / 100),
         restarts,

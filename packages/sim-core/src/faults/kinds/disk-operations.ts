@@ -143,7 +143,7 @@ export interface DiskFullFault extends NodesFault {
   readonly capacityBytes?: number;
   /** Gives the disk its space back after this time, so that a program keeps running for a while before `restarts`. */
   readonly fullMicros?: Micros;
-  /** Restarts Linux programs at the end, because many storage engines refuse all writes after a disk error. */
+  /** Restarts the affected programs at the end, because many storage engines refuse all writes after a disk error. */
   readonly restarts?: boolean;
 }
 
@@ -164,15 +164,14 @@ const diskFull: FaultDefinition<DiskFullFault> = {
       details: '0: no free space',
     },
     optional('fullMicros', 'micros', 'time until there is space again', 'until the fault ends'),
-    flag('restarts', 'Linux programs that got a disk error are restarted when the fault ends'),
+    flag('restarts', 'programs that got a disk error are restarted when the fault ends'),
   ],
   impairs: ({ nodes }) => nodes,
   applyToDisk({ at, capacityBytes = 0, fullMicros = Infinity }, disk, _node, world) {
     disk.addConditions().capacities.push(() => (world.nowMicros < at + fullMicros ? capacityBytes : Infinity));
   },
   end({ restarts = false }, nodes, world) {
-    for (const node of nodes)
-      if (restarts && node.nodeKind.isBlackBox === true) restartAfterError(node, node.diskErrorBoot, world);
+    if (restarts) for (const node of nodes) restartAfterError(node, node.diskErrorBoot, world);
   },
 };
 
