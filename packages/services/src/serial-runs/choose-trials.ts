@@ -1,6 +1,6 @@
 /** Chooses which requests to race against each other and which to inject faults into, and in what order. */
 import { groupBy } from '@barksim/checkers/internal';
-import { stopsCaller } from '@barksim/sim-core';
+import { stopsCaller, type Survivors } from '@barksim/sim-core';
 import {
   faultOn,
   DOWN_MICROS,
@@ -164,10 +164,10 @@ export function chooseFaults({ candidates }: Survey): Trial[] {
 }
 
 /**
- * For a service without a database, returns a test case for each route that writes files. It cuts the power right after
- * the route responds.
+ * For a service without a database, returns two test cases for each route that writes files. Both cut the power right
+ * after the route responds. One loses all unsynced writes, and the other only some of them, as `partial` says.
  */
-export function choosePowerLosses({ candidates, usesReads }: Survey): Trial[] {
+export function choosePowerLosses({ candidates, usesReads }: Survey, partial: Survivors): Trial[] {
   const losses = new Map<string, Trial>();
   for (const { example, calls } of candidates.filter(({ writes }) => writes && usesReads))
     for (const { nodes } of calls.filter((call) => call.medium === 'file' && mayWrite(call))) {
@@ -175,7 +175,11 @@ export function choosePowerLosses({ candidates, usesReads }: Survey): Trial[] {
       const trial = losses.get(key) ?? { examples: [example], fault: { kind: 'crash', nodes } as const, rank: 1 };
       losses.set(key, { ...trial, spare: [example] });
     }
-  return [...losses.values()];
+  const complete = [...losses.values()];
+  return [
+    ...complete,
+    ...complete.map((trial) => ({ ...trial, fault: { ...trial.fault!, survives: partial }, rank: 4 })),
+  ];
 }
 
 /**

@@ -59,7 +59,7 @@ export interface TargetedCall extends SeenCall {
 export type TrialCallFault = Omit<CallFault, 'at' | 'until'>;
 
 /** The fault in a `serialRuns` test case: a disrupted call, or a power loss right after the first response. */
-export type TrialFault = TrialCallFault | Pick<Extract<Fault, { kind: 'crash' }>, 'kind' | 'nodes'>;
+export type TrialFault = TrialCallFault | Pick<Extract<Fault, { kind: 'crash' }>, 'kind' | 'nodes' | 'survives'>;
 
 export interface ScriptRun extends ScriptResult {
   readonly report: RunReport;

@@ -1,6 +1,6 @@
 /** Lists the races and faults that `serialRuns` will try, and caches the list for other threads and later commands. */
 import type { Cluster } from '@barksim/authoring/internal';
-import { isRuleOn, type NodeId } from '@barksim/sim-core';
+import { isRuleOn, type NodeId, type Survivors } from '@barksim/sim-core';
 import { profileOf } from '../profile/learn-profile.ts';
 import { findCached } from '../profile/profile-cache.ts';
 import { recordedStepsIn } from '../recorded-requests/recorded-requests.ts';
@@ -42,6 +42,8 @@ interface Scope {
   readonly hasPairs: boolean;
   readonly faultKinds: readonly TrialFault['kind'][];
   readonly targets: readonly NodeId[];
+  /** The harshest way in which a power loss may keep some of the unsynced writes. */
+  readonly partialLoss: Survivors;
 }
 
 /**
@@ -53,10 +55,11 @@ export function findSchedule(extended: ServiceScenario, stage: Stage): TrialSche
   const { scenario, base } = stage;
   const cluster = clusterFor(base);
   const hasFaults = isRuleOn(scenario.disabledRules, 'data/atomic');
-  const scope = {
+  const scope: Scope = {
     hasPairs: test!.maxClients > 1 && isRuleOn(scenario.disabledRules, 'data/serializable'),
     faultKinds: (['call-fault', 'crash'] as const).filter((kind) => hasFaults && faults.draws(kind)),
     targets: cluster.serversByGroup(faults.on).flat(),
+    partialLoss: faults.hasOrderedWrites ? 'prefix' : 'subset',
   };
   const stubs = stubsOf(cluster).map((node) => cluster.groupOf(node));
   const plan = planOf(stage, { variant: 1, shiftsIds: false, prefix: base.workload!.steps });
@@ -71,14 +74,14 @@ export function stubsOf({ faultableGroups, serverGroups = [], roster }: Cluster)
   return faultableGroups.filter((group) => !serverGroups.includes(group)).flatMap((group) => roster.groups[group]!);
 }
 
-function scheduleOf(survey: Survey, { hasPairs, faultKinds, targets }: Scope): TrialSchedule {
+function scheduleOf(survey: Survey, { hasPairs, faultKinds, targets, partialLoss }: Scope): TrialSchedule {
   const { variations, references, unusedIgnores, report } = survey;
   const facts = { variations, references, unusedIgnores, leftOut: survey.findLeftOut() };
   if (!survey.candidates.some(({ writes }) => writes)) {
     if (facts.leftOut.length > 0) return { ...facts, groups: [], report };
     throw new NoResult('no step sends an HTTP/1 request that writes', report);
   }
-  const faults = [...chooseFaults(survey), ...choosePowerLosses(survey)].filter(
+  const faults = [...chooseFaults(survey), ...choosePowerLosses(survey, partialLoss)].filter(
     ({ fault }) => faultKinds.includes(fault!.kind) && targets.includes(fault!.nodes[0] as NodeId),
   );
   const groups = [...(hasPairs ? groupPairs(survey, choosePairs(survey)) : []), ...groupFaults(faults)];

@@ -4,6 +4,7 @@
  */
 import {
   describeCallFault,
+  describeSurvivors,
   MILLISECOND,
   SECOND,
   type Micros,
@@ -327,7 +328,7 @@ function describeMasked({ how, fault }: Schedule, plan: Plan): string {
 }
 
 function describeFault(fault: TrialFault, calls: ScriptRun['calls']): string {
-  if (fault.kind === 'crash') return 'loses power right after its reply';
+  if (fault.kind === 'crash') return `loses power right after its reply${describeSurvivors(fault)}`;
   const { action, call: kind = '', durationMicros = 0 } = fault;
   const medium = calls.find((call) => call.kind === kind)?.medium ?? 'stream';
   return describeCallFault({ type: 'call-fault', action, kind, medium, durationMicros, awaits: kind });

@@ -109,11 +109,12 @@ it('targets each write with the faults that can interrupt it, starting with fail
 });
 
 it.each([
-  ['file', true, 1],
+  ['file', true, 2],
   ['file', false, 0],
   ['stream', true, 0],
 ])('a write to a %s (shown by reads: %s) gets %i power losses', (medium, usesReads, count) => {
-  expect(choosePowerLosses(surveyOf([{ calls: [call('write', { medium })] }], { usesReads }))).toHaveLength(count);
+  const survey = surveyOf([{ calls: [call('write', { medium })] }], { usesReads });
+  expect(choosePowerLosses(survey, 'subset')).toHaveLength(count);
 });
 
 it.each([
