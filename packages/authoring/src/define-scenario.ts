@@ -24,7 +24,7 @@ import { drawPlan, drawWithoutFaults, withLiveness } from './plans/draw-plan.ts'
 import { checkExplorable, exploreScope } from './explore-scope.ts';
 import type { Groups } from './groups.ts';
 import { PROFILING_SEED, runProfiling, type ProfilingSetup } from './profiling-run.ts';
-import { allowsBranches, roundScopeOf } from './plans/round-scope.ts';
+import { allowsBranches, roundScopeOf, survivorsOf } from './plans/round-scope.ts';
 import type { ScenarioOptions } from './scenario-options.ts';
 import { endFaultsEarlier, fewerNodes, startPhaseEarlier } from './simplifications.ts';
 
@@ -145,6 +145,7 @@ function describe(definition: Definition): Scenario {
       learning.learn();
       return allowsBranches(definition) ? roundScopeOf(definition, plan) : undefined;
     },
+    survivorsOf: (plan, scope) => survivorsOf(definition, plan, scope),
     get withLiveness() {
       return sample().checks.phase && addPhase;
     },

@@ -1,22 +1,14 @@
 /** Assembles a seed's plan from its settings, its workload, and the faults that `random-faults` picks. */
-import {
-  ContractError,
-  SECOND,
-  type DrawPurpose,
-  type Micros,
-  type NodeId,
-  type Plan,
-  type RandomStreams,
-} from '@barksim/sim-core';
+import { ContractError, SECOND, type DrawPurpose, type Micros, type Plan, type RandomStreams } from '@barksim/sim-core';
 import { checkSupport } from '../check-options.ts';
 import { areProcesses, serversOf } from '../checks/kit.ts';
 import { drawsPhase, withPhase } from '../checks/liveness.ts';
 import { drawClientMix } from '../clients/client-mix.ts';
 import type { Definition } from '../definition.ts';
 import { drawRunFaults } from '../random-faults/draw-run-faults.ts';
-import { withSurvivors, type SurvivorOptions } from '../random-faults/draw-survivors.ts';
+import { withSurvivors } from '../random-faults/draw-survivors.ts';
 import type { KnownProtocol } from '../random-faults/steering.ts';
-import { isAllowedInKit, roundScopeOf } from './round-scope.ts';
+import { isAllowedInKit, roundScopeOf, survivorOptionsOf } from './round-scope.ts';
 import { moveFaults } from '../simplifications.ts';
 import type { FaultTargets } from '../random-faults/fault-targets.ts';
 
@@ -107,28 +99,15 @@ function drawKinds(
   // A kit's triggers, or the scenario's own, take the place of rounds.
   const allowsRounds = protocol === undefined && (plan.triggers ?? []).length === 0;
   const findRoundScope = () => (allowsRounds ? roundScopeOf(definition, plan) : undefined);
-  const run = { allowed: faults, targets, profile, protocol, findRoundScope };
+  const survivors = survivorOptionsOf(definition, plan, targets.servers);
+  const run = { allowed: faults, targets, profile, protocol, survivors, findRoundScope };
   const { timed, triggers, rounds } = drawRunFaults(streams, run, purpose);
   const drawn = {
     faults: moveFaults(timed, startMicros),
     ...(rounds && { rounds }),
     triggers: startMicros === 0 ? triggers : triggers.map((trigger) => ({ ...trigger, fromMicros: startMicros })),
   };
-  return withSurvivors(streams, drawn, survivorOptionsOf(definition, plan, targets));
-}
-
-function survivorOptionsOf(definition: Definition, plan: Plan, { groups, servers }: FaultTargets): SurvivorOptions {
-  const { readyMadeGroups, nodeKinds } = definition.clusterFor(plan);
-  const nodesOf = (names: readonly string[]): NodeId[] => names.flatMap((name) => groups[name] ?? []);
-  const blackBoxes = [...nodeKinds.keys()].filter((node) => nodeKinds[node]!.isBlackBox === true);
-  // Redis, for one, needs a manual repair after a gap in its log, and that isn't a bug in the program under test.
-  // `readyMadeGroups` includes the user's own Linux programs.
-  const offTheShelf = nodesOf(readyMadeGroups).filter((node) => !blackBoxes.includes(node));
-  return {
-    writers: [...nodesOf(definition.profile.diskUsers), ...blackBoxes],
-    ordered: definition.faults.hasOrderedWrites ? [...nodeKinds.keys()] : offTheShelf,
-    servers,
-  };
+  return withSurvivors(streams, drawn, survivors);
 }
 
 function withWork(definition: Definition, plan: Plan, streams: RandomStreams, hasFaults = false): Plan {

@@ -1,8 +1,17 @@
 /** Limits fault rounds (a series of shifting partitions) to the nodes and fault kinds that the scenario allows. */
-import { ROUND_KINDS, SeededStreams, type FaultKind, type NodeId, type Plan, type RoundScope } from '@barksim/sim-core';
+import {
+  ROUND_KINDS,
+  SeededStreams,
+  type FaultKind,
+  type NodeId,
+  type Plan,
+  type RoundScope,
+  type Survivors,
+} from '@barksim/sim-core';
 import { serversOf, type Kit } from '../checks/kit.ts';
 import type { Definition } from '../definition.ts';
 import type { DrawnRun } from '../faults.ts';
+import { listSurvivors, type SurvivorOptions } from '../random-faults/draw-survivors.ts';
 import { isOfNetwork } from '../random-faults/draw-swarm-faults.ts';
 import { guessTimeout } from '../random-faults/draw-triggers.ts';
 import type { FaultPlan } from '../random-faults/fault-plan.ts';
@@ -45,6 +54,31 @@ export function allowsBranches(definition: Definition): boolean {
   return (
     (atMost ?? budget) !== undefined && sampleOf(definition).every(({ requiresFaults }) => requiresFaults !== true)
   );
+}
+
+/** Says which nodes use their disks, and which of them keep their writes in order. */
+export function survivorOptionsOf(definition: Definition, plan: Plan, servers: readonly NodeId[]): SurvivorOptions {
+  const { readyMadeGroups, nodeKinds, roster } = definition.clusterFor(plan);
+  const nodesOf = (names: readonly string[]): NodeId[] => names.flatMap((name) => roster.groups[name] ?? []);
+  const blackBoxes = [...nodeKinds.keys()].filter((node) => nodeKinds[node]!.isBlackBox === true);
+  // Redis, for one, needs a manual repair after a gap in its log, and that isn't a bug in the program under test.
+  // `readyMadeGroups` includes the user's own Linux programs.
+  const offTheShelf = nodesOf(readyMadeGroups).filter((node) => !blackBoxes.includes(node));
+  return {
+    writers: [...nodesOf(definition.profile.diskUsers), ...blackBoxes],
+    ordered: definition.faults.hasOrderedWrites ? [...nodeKinds.keys()] : offTheShelf,
+    servers,
+  };
+}
+
+/**
+ * Lists what the power losses that a search adds may leave of unsynced writes. A custom `faults.draw` doesn't say what
+ * its nodes' file systems promise, so it only gets the outcomes that keep writes in order, and only if it sets any.
+ */
+export function survivorsOf(definition: Definition, plan: Plan, { nodes }: RoundScope): readonly Survivors[] {
+  if (definition.faults.isDrawn) return listSurvivors(nodes, survivorOptionsOf(definition, plan, nodes));
+  const setsAny = sampleOf(definition).some(({ faults }) => faults.some((fault) => 'survives' in fault));
+  return listSurvivors(nodes, { servers: nodes, writers: setsAny ? nodes : [], ordered: nodes });
 }
 
 function limitsOfKinds(definition: Definition, plan: Plan, endMicros: number): Limits {

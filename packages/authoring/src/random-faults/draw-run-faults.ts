@@ -12,6 +12,7 @@ import {
   type RoundScope,
   type Trigger,
 } from '@barksim/sim-core';
+import type { SurvivorOptions } from './draw-survivors.ts';
 import { drawsTriggers, drawTriggers } from './draw-triggers.ts';
 import { drawFailovers, FAILOVER_KINDS } from './failovers.ts';
 import type { FaultPlan } from './fault-plan.ts';
@@ -40,6 +41,7 @@ interface RunOptions {
   readonly targets: FaultTargets;
   readonly profile: ActivityProfile;
   readonly protocol: KnownProtocol | undefined;
+  readonly survivors: SurvivorOptions;
   /** Returns the nodes, fault kinds and time span allowed for `Plan.rounds`, or undefined if rounds aren't allowed. */
   readonly findRoundScope: () => RoundScope | undefined;
 }
@@ -115,8 +117,9 @@ function drawRounds(streams: RandomStreams, mix: RunMix, { targets, findRoundSco
   return { ...scope, style: random.next() >>> 0, ...(hasProcesses && { count: MAX_PROCESS_ROUNDS }) };
 }
 
-function drawTimedFaults(streams: RandomStreams, mix: RunMix, { allowed, targets, profile }: RunOptions): Fault[] {
-  const runTargets = runTargetsOf(allowed, targets, profile);
+function drawTimedFaults(streams: RandomStreams, mix: RunMix, run: RunOptions): Fault[] {
+  const { allowed, targets, profile } = run;
+  const runTargets = runTargetsOf(run);
   const targeter = allowed.draws('call-fault') ? new CallTargeter(runTargets) : undefined;
   const random = streams.stream('faults/aims');
   let targeted: Fault[] = [];
@@ -128,7 +131,7 @@ function drawTimedFaults(streams: RandomStreams, mix: RunMix, { allowed, targets
   return [...targeted, ...drawScenarioSwarm(streams, targets, { allowed, profile, targeter })];
 }
 
-function runTargetsOf(allowed: FaultPlan, targets: FaultTargets, profile: ActivityProfile): FocusOptions {
+function runTargetsOf({ allowed, targets, profile, survivors }: RunOptions): FocusOptions {
   // Among black boxes, all other calls are the test's own.
   const calls = profile.calls.filter(({ medium }) => medium === 'file' || targets.hasFileCalls !== true);
   return {
@@ -137,6 +140,7 @@ function runTargetsOf(allowed: FaultPlan, targets: FaultTargets, profile: Activi
     stops: (['pause', 'kill', 'crash'] as const).filter((stop) =>
       stop === 'kill' ? allowed.allowsKills : allowed.draws(stop),
     ),
+    survivors,
     proxyCodes: allowed.steering?.proxyCodes ?? [],
     stopsKnownNodes: allowed.limitsImpairment,
     dependencies: targets.dependencies ?? [],

@@ -10,7 +10,7 @@ import {
   type TriggeredFault,
 } from '@barksim/sim-core';
 
-/** Repeated entries are more likely. `nothing` is the most common, because it exposes every missing sync. */
+/** `nothing` is the most common, because it exposes every missing sync. */
 const IN_ORDER: readonly Survivors[] = ['nothing', 'nothing', 'nothing', 'everything', 'prefix'];
 const IN_ANY_ORDER: readonly Survivors[] = [...IN_ORDER, 'metadata', 'subset', 'subset'];
 const WITHOUT_JOURNAL: readonly Survivors[] = [...IN_ANY_ORDER, 'unordered', 'unordered', 'unordered', 'unordered'];
@@ -42,14 +42,12 @@ export interface SurvivorOptions {
 export function withSurvivors<Run extends Pick<Plan, 'faults' | 'triggers' | 'rounds'>>(
   streams: RandomStreams,
   run: Run,
-  { servers, writers = servers, ordered = [], unordered = [] }: SurvivorOptions,
+  options: SurvivorOptions,
 ): Run {
   const random = streams.stream('faults/survivors');
   const drawFor = (victims: readonly Target[]): { survives?: Survivors } => {
-    const nodes = victims.flatMap((victim) => (typeof victim === 'number' ? victim : servers));
-    if (!nodes.some((node) => writers.includes(node))) return {};
-    const usual = nodes.some((node) => ordered.includes(node)) ? IN_ORDER : IN_ANY_ORDER;
-    const survives = random.pick(nodes.every((node) => unordered.includes(node)) ? WITHOUT_JOURNAL : usual);
+    const choices = listSurvivors(victims, options);
+    const survives = choices.length === 1 ? 'nothing' : random.pick(choices);
     return survives === 'nothing' ? {} : { survives };
   };
   const faults = run.faults.map((fault) => ({ ...fault, ...drawFor(undecidedVictims(fault)) }));
@@ -59,6 +57,17 @@ export function withSurvivors<Run extends Pick<Plan, 'faults' | 'triggers' | 'ro
   });
   const rounds = run.rounds && { ...run.rounds, ...drawFor(run.rounds.nodes) };
   return { ...run, faults, ...(triggers && { triggers }), ...(rounds && { rounds }) };
+}
+
+/** Lists what a power loss on these nodes may leave of their unsynced writes. Repeated entries are more likely. */
+export function listSurvivors(
+  victims: readonly Target[],
+  { servers, writers = servers, ordered = [], unordered = [] }: SurvivorOptions,
+): readonly Survivors[] {
+  const nodes = victims.flatMap((victim) => (typeof victim === 'number' ? victim : servers));
+  if (!nodes.some((node) => writers.includes(node))) return ['nothing'];
+  if (nodes.every((node) => unordered.includes(node))) return WITHOUT_JOURNAL;
+  return nodes.some((node) => ordered.includes(node)) ? IN_ORDER : IN_ANY_ORDER;
 }
 
 /** Returns the nodes whose power the fault cuts, unless it already says what survives. */

@@ -7,6 +7,9 @@
  *
  * Some runs also cut a callee's power right after it acknowledges a write. These targets have a separate, slower
  * rotation, because the crash wipes out the effects of other faults and real servers are expensive to boot.
+ *
+ * Other runs consist of power losses that tear file operations. One loss rarely leaves the very state that a recovery
+ * can't handle, so these runs have several.
  */
 import {
   canAffect,
@@ -21,6 +24,7 @@ import {
   type NodeId,
   type RandomStream,
 } from '@barksim/sim-core';
+import { listSurvivors, type SurvivorOptions } from './draw-survivors.ts';
 import type { FaultTargets } from './fault-targets.ts';
 import type { ActivityProfile, ProfiledCall } from './profile.ts';
 
@@ -34,6 +38,11 @@ const MAX_TARGETS_PER_RUN = { cheap: 4, costly: 16 };
 const WORK_PER_TARGET = 1_500;
 /** One in every `period` runs (when `run % period === place`) crashes `count` callees right after they reply. */
 const CALLEE_CRASHES = { period: 8n, place: 6n, count: 4 };
+/**
+ * If all calls are file operations, one in every `period` runs has `count` power losses that tear them. Such runs are
+ * rarer if there are other calls to test too.
+ */
+const TEARING = { period: 3, count: 8 };
 
 /** One way to disrupt a call, such as losing its reply. */
 interface Variant {
@@ -79,6 +88,7 @@ export interface TargetingOptions extends Pick<FaultTargets, 'groups' | 'servers
   readonly profile: Pick<ActivityProfile, 'calls' | 'timeouts' | 'work' | 'diskUsers'>;
   /** The actions that the scenario allows for stopping a node. */
   readonly stops: readonly CallAction[];
+  readonly survivors: SurvivorOptions;
   /** The status codes that a proxy can respond with. Must not be empty if any call is `proxied`. */
   readonly proxyCodes: readonly number[];
   /** Whether a fault must say in advance which node it stops, so that a limit on impaired nodes can be enforced. */
@@ -94,6 +104,9 @@ export class CallTargeter {
   readonly #targets: readonly CallTarget[];
   /** The write calls whose callee can be crashed right after it replies. Commits come first. */
   readonly #acknowledged: readonly ProfiledCall[];
+  /** The file operations that a power loss can interrupt. */
+  readonly #tearable: readonly ProfiledCall[];
+  readonly #tearingPeriod: bigint | undefined;
   readonly #maxTargets: number;
 
   constructor(options: TargetingOptions) {
@@ -110,6 +123,9 @@ export class CallTargeter {
       }),
     );
     this.#acknowledged = options.stops.includes('crash') ? this.#findAcknowledged(calls) : [];
+    this.#tearable = calls.filter((call) => call.medium === 'file' && this.#isPossible(call, 'crash'));
+    const { length } = this.#tearable;
+    this.#tearingPeriod = length === 0 ? undefined : BigInt(Math.round((TEARING.period * calls.length) / length));
   }
 
   /**
@@ -133,7 +149,23 @@ export class CallTargeter {
   /** Picks the calls to disrupt in a run. `targetedRun` is its index among the runs that target specific calls. */
   drawRun(random: RandomStream, targetedRun: bigint): CallFault[] {
     if (this.#targets.length === 0) return [];
-    return [...this.#drawTurn(random, targetedRun), ...this.#drawCalleeCrashes(random, targetedRun)];
+    const period = this.#tearingPeriod;
+    if (period !== undefined && (targetedRun + 1n) % period === 0n)
+      return Array.from({ length: TEARING.count }, () => this.#drawTearing(random));
+    const turn = period === undefined ? targetedRun : targetedRun - targetedRun / period;
+    return [...this.#drawTurn(random, turn), ...this.#drawCalleeCrashes(random, turn)];
+  }
+
+  /**
+   * Cuts the power at a file operation, so that only a part of the unsynced writes survives. The outage is short, or
+   * else most of the workload would be over before the next one.
+   */
+  #drawTearing(random: RandomStream): CallFault {
+    const fault = this.#draw(random, { call: random.pick(this.#tearable), actions: ['crash'] });
+    const choices = listSurvivors(fault.nodes, this.#options.survivors);
+    const partial = choices.filter((survives) => survives !== 'nothing' && survives !== 'everything');
+    const durationMicros = random.int(MILLISECOND, 10 * MILLISECOND);
+    return { ...fault, durationMicros, ...(partial.length > 0 && { survives: random.pick(partial) }) };
   }
 
   /** Crashes callees right after they acknowledge a write. Returns no faults for most runs (see `CALLEE_CRASHES`). */
@@ -256,19 +288,23 @@ export class CallTargeter {
     ];
   }
 
+  #mayRestart(call: ProfiledCall, action: CallAction): boolean {
+    return call.medium === 'file' && !stopsCaller(action) && this.#options.stops.includes('kill');
+  }
+
   /**
-   * Whether the fault restarts the caller after this action. A Linux program may stop serving after a disk error. A
-   * state machine usually stops, and must be back by the time that the faults end.
+   * Decides whether the fault restarts the caller after a disk error. A Linux program may stop serving. A state machine
+   * usually stops, and must be back by the time that the faults end. A Node.js process must carry on or exit by itself,
+   * but only a restart shows what the error has done to its files.
    */
-  #needsRestart(call: ProfiledCall, action: CallAction): boolean {
-    const { nodeKinds, stops } = this.#options;
-    if (call.medium !== 'file' || stopsCaller(action) || !stops.includes('kill')) return false;
-    return call.isAtomic === true || nodeKinds?.[this.#callersOf(call)[0]!]!.isBlackBox === true;
+  #drawRestart(random: RandomStream, call: ProfiledCall): boolean {
+    const isBlackBox = this.#options.nodeKinds?.[this.#callersOf(call)[0]!]!.isBlackBox === true;
+    return call.isAtomic === true || isBlackBox || random.chance(500_000);
   }
 
   #drawCallers(random: RandomStream, call: ProfiledCall, action: CallAction): readonly NodeId[] {
     const callers = this.#callersOf(call);
-    return (stopsCaller(action) || this.#needsRestart(call, action)) && this.#options.stopsKnownNodes
+    return (stopsCaller(action) || this.#mayRestart(call, action)) && this.#options.stopsKnownNodes
       ? [random.pick(callers)]
       : callers;
   }
@@ -307,7 +343,7 @@ export class CallTargeter {
       case 'crash-callee':
         return lasting(random.chance(700_000) ? 200 * MILLISECOND : anyTimeout, 5, 150);
       default:
-        return this.#needsRestart(call, action)
+        return this.#mayRestart(call, action) && this.#drawRestart(random, call)
           ? { restartAfterMicros: lasting(anyTimeout, 10, 150).durationMicros }
           : {};
     }

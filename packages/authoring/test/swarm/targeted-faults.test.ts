@@ -15,6 +15,7 @@ function drawRuns(work: number, count: number): CallFault[][] {
     groups: { app: [0] },
     servers: [0],
     stops: [],
+    survivors: { servers: [0] },
     proxyCodes: [503, 429],
     stopsKnownNodes: false,
     endMicros: 5 * SECOND,
@@ -52,6 +53,7 @@ function runsWith(calls: Partial<ProfiledCall>[], changes: Partial<TargetingOpti
     groups: { app: [0, 1], db: [2], cache: [3], test: [4] },
     servers: [0, 1, 2, 3],
     stops: ['crash'],
+    survivors: { servers: [0, 1, 2, 3] },
     proxyCodes: [503],
     stopsKnownNodes: false,
     endMicros: 5 * SECOND,
@@ -93,4 +95,14 @@ it('every eighth run crashes callees that can lose a write: after commits first,
   expect(crashes.flatMap((calls, run) => (calls.length > 0 ? run : []))).toEqual([6, 14, 22, 30]);
   expect(crashes[6]).toEqual(['commit', 'insert', 'order', 'commit']);
   expect(crashes[14]).toEqual(['insert', 'order', 'commit', 'insert']);
+});
+
+it.each([
+  [[], ['metadata', 'prefix', 'subset']],
+  [[0, 1], ['prefix']],
+])('every third run tears file operations, where the nodes %j keep their writes in order', (ordered, outcomes) => {
+  const runs = runsWith([{ medium: 'file' }], { survivors: { servers: [0, 1], ordered } });
+  const faults = runs.filter((_, run) => run % 3 === 2).flat();
+  expect(new Set(faults.map(({ action }) => action))).toEqual(new Set(['crash']));
+  expect(new Set(faults.map(({ survives }) => survives))).toEqual(new Set(outcomes));
 });

@@ -199,12 +199,14 @@ export class BranchingSearch {
     const { faultsEndMicros: _end, ...usual } = lead.plan;
     const hasWorkload = this.#scenario.extension?.work !== undefined;
     const scope = this.#scenario.roundScopeOf!(hasWorkload ? lead.plan : usual)!;
+    const survives = random.pick(this.#scenario.survivorsOf?.(lead.plan, scope) ?? ['nothing' as const]);
     const rounds: Rounds = {
       ...scope,
       ...(runKind === 'restart' ? this.#drawRestart(scope) : this.#drawBranch(lead, scope)),
       style: lead.rounds !== undefined && random.chance(400_000) ? lead.rounds.style : random.next() >>> 0,
       variant: this.runs,
       repeats: lead.repeats,
+      ...(survives !== 'nothing' && { survives }),
     };
     const written = lead.plan.faults.slice(0, this.#writtenCount);
     const faults = [...written, ...cutFaults(lead.plan.faults.slice(written.length), rounds, random.chance(200_000))];

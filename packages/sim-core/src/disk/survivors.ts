@@ -20,6 +20,8 @@ export const ONLY_LENGTH = 4;
 
 export type Survival = typeof LOST | typeof KEPT | typeof TORN | typeof CUT | typeof ONLY_LENGTH;
 
+const ANY_SECTORS: readonly Survival[] = [LOST, KEPT, TORN, ONLY_LENGTH];
+
 /** An unsynced change to a simulated or a real file. */
 export interface Change {
   /** A `removal` empties a file or removes records from a log, and a `resize` sets any other length. */
@@ -66,7 +68,7 @@ function drawSubset(changes: readonly Change[], stream: RandomStream): Survival[
   // Data that was written after a truncation goes to new blocks, so it can't appear among the truncated data.
   const untruncatedFiles = new Set<unknown>();
   return changes.map(({ type, file }, position) => {
-    if (type === 'file-data') return untruncatedFiles.has(file) ? LOST : stream.pick<Survival>([LOST, KEPT, TORN]);
+    if (type === 'file-data') return untruncatedFiles.has(file) ? LOST : stream.pick(ANY_SECTORS);
     if (position < journalEnd) return KEPT;
     if (type === 'removal' || type === 'resize') untruncatedFiles.add(file);
     return LOST;
