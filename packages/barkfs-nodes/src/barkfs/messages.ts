@@ -301,6 +301,8 @@ export type ServerReport =
       readonly sentAt: Micros;
       /** Replicas that have changed since the last acknowledged heartbeat. */
       readonly changed: readonly ReplicaReport[];
+      /** Chunks that the server can't report yet, because it is still copying them or saving their version. */
+      readonly pending: readonly ChunkHandle[];
       /** Leases that the server wants to extend. */
       readonly extend: readonly ChunkVersion[];
       readonly freeBytes: number;

@@ -140,22 +140,23 @@ describe('a master', () => {
     settle();
     const master = { ...state, options: { ...state.options, barkfs: OPTIONS } } as MasterNode;
     const chunk = { ...master.machine.chunks.get(1)!, version: 1, settledVersion: 1 };
-    function reportCorruption(server: number): void {
+    function reportCorruption(server: number, pending: number[] = []): void {
+      host.monotonicMicros += 1;
       const { session, acceptedAt } = master.leading.servers.get(server)!;
       const changed = [{ handle: 1, version: 1, digest: 0, corruptBlocks: [0] }];
-      const about = { changed, extend: [], freeBytes: 1e9, diskIsFull: false };
+      const about = { changed, pending, extend: [], freeBytes: 1e9, diskIsFull: false };
       deliver({ type: 'heartbeat', session, acceptedAt, sentAt: host.monotonicMicros, ...about }, server);
       settle();
     }
     host.monotonicMicros = master.leading.settledAt;
     coordinationOf(master, 1).clone = { version: 1, sources: [1], target: 3, startedAt: host.monotonicMicros };
 
-    SERVERS.forEach(reportCorruption);
+    for (const server of SERVERS.toReversed()) reportCorruption(server);
     expect(coordinationOf(master, 1).clone).toBeNull();
     expect(findLostBlocks(master, chunk, host.monotonicMicros)).toEqual([]);
-
-    host.monotonicMicros += 2 * OPTIONS.cloneTimeoutMicros;
-    SERVERS.forEach(reportCorruption);
+    reportCorruption(3, [1]);
+    expect(findLostBlocks(master, chunk, host.monotonicMicros)).toEqual([]);
+    reportCorruption(3);
     expect(findLostBlocks(master, chunk, host.monotonicMicros)).toEqual([0]);
   });
 
@@ -218,6 +219,7 @@ describe('a master', () => {
         acceptedAt: session,
         sentAt: host.monotonicMicros,
         changed: [report],
+        pending: [],
         extend: [],
         freeBytes: 1e9,
         diskIsFull: false,
@@ -270,6 +272,7 @@ describe('a master', () => {
         acceptedAt: session,
         sentAt: host.monotonicMicros,
         changed: [],
+        pending: [],
         extend: [],
         freeBytes: 0,
         diskIsFull: true,
@@ -289,7 +292,15 @@ describe('a master', () => {
     for (const server of SERVERS) register(server, { sentAt: session });
     expect(deliver(findPrimary(3), CLIENT)).toEqual([]);
 
-    const heartbeat = { session, acceptedAt: session, changed: [], extend: [], freeBytes: 1e9, diskIsFull: false };
+    const heartbeat = {
+      pending: [],
+      session,
+      acceptedAt: session,
+      changed: [],
+      extend: [],
+      freeBytes: 1e9,
+      diskIsFull: false,
+    };
     expect(deliver({ type: 'heartbeat', sentAt: host.monotonicMicros, ...heartbeat }, 1)).toMatchObject([
       { message: { type: 'unknown-session' } },
     ]);

@@ -199,6 +199,7 @@ export function finishClone(context: ServerContext, number: number): void {
     return;
   }
   if (clone.sources.length === 0) return confirmVersion(context, handle);
+  state.unreported.set(handle, host.clock.monotonic());
   host.sendWhenDurable(state.master.node, {
     type: 'chunk-cloned',
     session: state.session,

@@ -83,7 +83,7 @@ function onReported(state: ChunkServerState, sentAt: Micros): void {
   const { unreported } = state;
   state.reportedAt = Math.max(state.reportedAt, sentAt);
   for (const [handle, changedAt] of unreported) {
-    if (changedAt < sentAt) unreported.delete(handle);
+    if (changedAt < sentAt && state.replicas.get(handle)!.versionIsDurable) unreported.delete(handle);
   }
 }
 
@@ -99,9 +99,11 @@ function onUnknownSession(context: ServerContext): void {
 /** Reports the replicas that have changed, and requests extensions for the leases in use. */
 export function sendHeartbeat({ rules, state, host }: ServerContext): void {
   const changed: ReplicaReport[] = [];
+  const pending = state.clones.map(({ handle }) => handle);
   for (const handle of state.unreported.keys()) {
     const replica = state.replicas.get(handle)!;
     if (replica.versionIsDurable) changed.push(reportOf(replica));
+    else pending.push(handle);
   }
   const extend: ChunkVersion[] = [];
   const now = host.clock.monotonic();
@@ -118,6 +120,7 @@ export function sendHeartbeat({ rules, state, host }: ServerContext): void {
     acceptedAt: state.acceptedAt,
     sentAt: now,
     changed,
+    pending,
     extend,
     freeBytes,
     diskIsFull,

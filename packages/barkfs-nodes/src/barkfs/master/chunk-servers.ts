@@ -45,15 +45,13 @@ export function onHeartbeat(master: Master, message: ReportOf<'heartbeat'>, serv
   }
   if (message.sentAt <= live.newestSentAt) return;
   master.leading.fullyReported.add(server);
+  master.leading.pendingReplicas.set(server, message.pending.slice());
   live.newestSentAt = message.sentAt;
   live.heardAt = master.host.clock.monotonic();
   live.freeBytes = message.freeBytes;
   live.diskIsFull = message.diskIsFull;
   live.recentCreations = 0;
   for (const report of message.changed) applyReport(master, server, message.sentAt, report);
-  master.leading.abandonedClones = master.leading.abandonedClones.filter(
-    ({ target, endsAt }) => target !== server || live.heardAt < endsAt,
-  );
   // If the server's disk is full, let its leases expire so that another server can become the primary.
   const extended = live.diskIsFull ? [] : extendLeases(master, message.extend, server);
   sendOrder(master, server, { type: 'heartbeat-reply', sentAt: message.sentAt, extended });

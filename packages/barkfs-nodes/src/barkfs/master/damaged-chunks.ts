@@ -38,14 +38,15 @@ export function lacksBlock({ replicas }: ChunkCoordination, chunk: ChunkMetadata
 
 /** Returns the blocks with no intact copy, or an empty array if an unreachable server might still have a replica. */
 export function findLostBlocks(master: MasterNode, chunk: ChunkMetadata, now: Micros): number[] {
-  const { servers, absentReplicas, fullyReported, abandonedClones, settledAt } = master.leading;
+  const { servers, absentReplicas, fullyReported, pendingReplicas, settledAt } = master.leading;
   const coordination = coordinationOf(master, chunk.handle);
   if (chunk.version === 0 || now < settledAt || !lacksBlock(coordination, chunk)) return [];
   const { chunkServers, masterTimeoutMicros } = master.options.barkfs;
   // Knowing as many replicas as the goal proves nothing, because one of them may have replaced the missing server's.
   if (!chunkServers.every((server) => fullyReported.has(server))) return [];
   // A clone may have copied the block before it became corrupt.
-  if (abandonedClones.some(({ handle, target }) => handle === chunk.handle && chunkServers.includes(target))) return [];
+  const isCloning = (server: NodeId): boolean => pendingReplicas.get(server)?.includes(chunk.handle) === true;
+  if (coordination.clone !== null || chunkServers.some(isCloning)) return [];
   // Count replicas on dead or unresponsive servers even if they look stale, because their reports may be outdated.
   const isSilent = ({ server }: KnownReplica): boolean => now - servers.get(server)!.heardAt > masterTimeoutMicros;
   const usable = usableReplicas(coordination.replicas, chunk);

@@ -4,7 +4,6 @@ import { isCorrupt } from '../corrupt-blocks.ts';
 import type { OrderBody } from '../messages.ts';
 import type { ChunkMetadata } from '../metadata/master-metadata.ts';
 import type { ChunkHandle } from '../metadata/operations.ts';
-import { cloneMicros } from '../options.ts';
 import type { MasterRules } from './master-rules.ts';
 import {
   isBusy,
@@ -64,9 +63,9 @@ export function sendOrder(master: Master, server: NodeId, order: OrderBody): voi
 }
 
 /** Stops waiting for a chunk's clone. The target isn't told, and may already have all the data that it needs. */
-export function abandonClone({ leading, options, host }: Master, coordination: ChunkCoordination): void {
-  const { barkfs } = options;
-  const endsAt = host.clock.monotonic() + barkfs.cloneTimeoutMicros + cloneMicros(barkfs, barkfs.chunkBytes);
-  leading.abandonedClones.push({ handle: coordination.handle, target: coordination.clone!.target, endsAt });
+export function abandonClone({ leading: { pendingReplicas } }: MasterNode, coordination: ChunkCoordination): void {
+  const { target } = coordination.clone!;
+  // The target's last heartbeat may be older than the clone.
+  pendingReplicas.set(target, [...(pendingReplicas.get(target) ?? []), coordination.handle]);
   coordination.clone = null;
 }

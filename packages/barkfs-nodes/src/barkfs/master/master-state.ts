@@ -42,6 +42,8 @@ export interface LeadingState {
    * an outdated list, so a server is only added once it has also sent a heartbeat.
    */
   fullyReported: Set<NodeId>;
+  /** The chunks of which each server may have an unreported replica. Dead servers keep their entry. */
+  pendingReplicas: Map<NodeId, readonly ChunkHandle[]>;
   /** Per-chunk state, created on demand. A removed chunk keeps its entry until its replicas are deleted. */
   coordination: Map<ChunkHandle, ChunkCoordination>;
   /**
@@ -60,8 +62,6 @@ export interface LeadingState {
   revoking: Map<string, Micros>;
   /** The chunks to check on each tick, which include all those for which `isBusy` is true. */
   busy: Set<ChunkHandle>;
-  /** Clones that the master no longer waits for, but which may still turn out to have produced a replica. */
-  abandonedClones: AbandonedClone[];
   versions: VersionBatch;
   /** New chunks whose log entry is not committed yet. */
   additions: ChunkAddition[];
@@ -174,13 +174,6 @@ export interface ActiveClone {
   readonly startedAt: Micros;
 }
 
-export interface AbandonedClone {
-  readonly handle: ChunkHandle;
-  readonly target: NodeId;
-  /** The time by which the target has finished or given up. Its next heartbeat says which. */
-  readonly endsAt: Micros;
-}
-
 /**
  * A client that is waiting for a chunk's location. A writer needs a primary. A reader needs either a primary or a new
  * version that blocks writes, which makes it safe to read from any replica.
@@ -207,6 +200,7 @@ export function newLeadingState(metadata: MasterMetadata, options: BarkfsOptions
     servers: new Map(),
     absentReplicas: new Map(),
     fullyReported: new Set(),
+    pendingReplicas: new Map(),
     coordination: new Map(Array.from(metadata.chunks.keys(), (handle) => [handle, newCoordination(handle)])),
     underReplicated: [],
     surplus: new Set(),
@@ -215,7 +209,6 @@ export function newLeadingState(metadata: MasterMetadata, options: BarkfsOptions
     nextMovesAt: now,
     revoking: new Map(),
     busy: new Set(),
-    abandonedClones: [],
     versions: { granting: [], granted: [], isCommitting: false },
     additions: [],
     expiring: [],
