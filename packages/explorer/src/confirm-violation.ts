@@ -47,16 +47,21 @@ function timeOf(step: number): Micros {
   return (step + 1) * STEP_MICROS;
 }
 
-function faultOf(crash: Crash, nodes: readonly NodeId[], step: number): Fault {
-  if ('call' in crash) {
-    const { isRestarted, ...call } = crash;
-    const restart = isRestarted && { restartAfterMicros: CRASH_MICROS };
-    const window = { at: timeOf(step) - 1, until: timeOf(step + 1) - 1 };
-    return { kind: 'call-fault', nodes, action: 'fail', ...call, ...restart, ...window };
+function faultsOf({ survives, error }: Crash, nodes: readonly NodeId[], step: number): Fault[] {
+  const faults: Fault[] = [];
+  if (survives !== undefined) {
+    // Crash after the handler has run, but before its writes are durable.
+    const at = timeOf(step) + 1;
+    faults.push({ kind: 'crash', nodes, ...(survives !== 'nothing' && { survives }), at, until: at + CRASH_MICROS });
   }
-  // Crash after the handler has run, but before its writes are durable.
-  const at = timeOf(step) + 1;
-  return { kind: 'crash', nodes, ...(crash.survives !== 'nothing' && crash), at, until: at + CRASH_MICROS };
+  if (error !== undefined) {
+    const { isRestarted, ...call } = error;
+    // This leaves time for a sync before the restart, and for another after it.
+    const restart = isRestarted && { restartAfterMicros: STEP_MICROS / 2 };
+    const window = { at: timeOf(step) - 1, until: timeOf(step + 1) - 1 };
+    faults.push({ kind: 'call-fault', nodes, action: 'fail', ...call, ...restart, ...window });
+  }
+  return faults;
 }
 
 /** A message or timer that has been sent or set, but not yet handled. */
@@ -90,7 +95,7 @@ class PathSchedule {
         this.#interventions.push({ on: handled.on, action: 'at', atMicros: timeOf(step) });
       }
       const { effects, crash } = outcome;
-      if (crash !== undefined) this.#faults.push(faultOf(crash, [node], step));
+      if (crash !== undefined) this.#faults.push(...faultsOf(crash, [node], step));
       for (const effect of effects) this.#add(node, effect);
     }
     for (const [place, { on, isTimer }] of this.#pending.entries()) {

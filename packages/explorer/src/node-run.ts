@@ -66,7 +66,7 @@ export class NodeRun implements Host {
   finding: StepViolation | undefined;
   nowMicros: Micros = 0;
   hasReadClock = false;
-  /** Whether the program has stopped, because it didn't catch a disk error. */
+  /** Whether the program has stopped, because it exited after a disk error or didn't catch it. */
   hasStopped = false;
   /** Messages that the node sent to itself. They bypass the network. */
   readonly #own: Typed[] = [];
@@ -117,7 +117,7 @@ export class NodeRun implements Host {
 
   endSync(): void {
     const { program } = this.#spec;
-    if (program.onSyncFailed !== undefined && this.disk.fails(SYNC_CALL.kind)) {
+    if (program.onSyncFailed !== undefined && !this.disk.isClean && this.disk.fails(SYNC_CALL.kind)) {
       this.disk.failSync();
       this.#awaitingSync.length = 0;
       const error = new DiskError('EIO', 'sync', `the disk of ${this.#spec.name}`);
@@ -149,7 +149,8 @@ export class NodeRun implements Host {
       handler();
     } catch (error) {
       if (error instanceof ContractError) throw error;
-      if (error instanceof DiskError && this.disk.failingCall !== undefined) return void (this.hasStopped = true);
+      this.hasStopped ||= error instanceof DiskError && this.disk.hasFailed;
+      if (this.hasStopped) return;
       const seen = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
       this.finding ??= { property: 'node/no-exception', seen };
     }
@@ -200,6 +201,8 @@ export class NodeRun implements Host {
   }
 
   exit(code: number): never {
+    this.hasStopped = this.disk.hasFailed;
+    if (this.hasStopped) throw new Error(`${this.#spec.name} has exited`);
     throw new ContractError(`${this.#spec.name} exited with status ${code}, which exhaustive search does not support`);
   }
 

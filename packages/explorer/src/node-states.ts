@@ -51,10 +51,12 @@ export interface StepOutcome {
   readonly effects: readonly Effect[];
 }
 
-export type Crash =
-  | { readonly survives: Survivors }
-  /** The event's Nth call of this kind failed. If the program stopped, it was restarted. */
-  | { readonly call: string; readonly occurrence: number; readonly isRestarted: boolean };
+/** A power loss, a disk error, or a power loss with a disk error during the recovery. */
+export interface Crash {
+  readonly survives?: Survivors;
+  /** The event's Nth call of this kind fails. A program that doesn't stop by itself may be restarted too. */
+  readonly error?: { readonly call: string; readonly occurrence: number; readonly isRestarted: boolean };
+}
 
 export interface KnownMessage {
   readonly from: NodeId;
@@ -73,7 +75,7 @@ export interface NodeEvent {
 /** How one execution of a handler differs from the usual one. */
 interface Conditions {
   readonly nowMicros?: Micros;
-  readonly failingCall?: number;
+  readonly failingCall?: number | undefined;
 }
 
 /** Called once for each combination of node state and event, after the handler has run. */
@@ -154,65 +156,70 @@ export class NodeStates {
 
   #findOutcomes(handled: NodeEvent): StepOutcome[] {
     const outcomes = new Map<string, StepOutcome>();
-    const choices = new Choices();
-    let callCount = 0;
     const add = (run: NodeRun, crash?: Crash): void => {
       const outcome = this.#outcomeOf(run, crash);
       const { next, sent, historySteps, finding } = outcome;
       const key = encode([next, sent, historySteps, crash !== undefined, finding?.property ?? '']);
       if (!outcomes.has(key)) outcomes.set(key, outcome);
     };
+    let callCount = 0;
+    for (const { run, crash } of this.#runAllChoices(handled)) {
+      callCount = Math.max(callCount, run.disk.calls.length);
+      add(run, crash);
+    }
+    // As in a normal run, faults start after the first boot.
+    const hasErrors = this.#mayCrash && this.#scope.hasDiskErrors === true && handled.event !== BOOT;
+    for (let failingCall = 0; hasErrors && failingCall < callCount; failingCall += 1)
+      for (const { run, crash } of this.#runAllChoices(handled, failingCall)) {
+        if (!run.disk.hasFailed) continue;
+        const calls = run.disk.calls.slice(0, failingCall + 1);
+        const call = calls.at(-1)!;
+        const error = { call, occurrence: calls.filter((each) => each === call).length };
+        if (!run.hasStopped) add(run, { ...crash, error: { ...error, isRestarted: false } });
+        run.disk.failingCall = undefined;
+        run.restart();
+        endAllSyncs(run);
+        add(run, { ...crash, error: { ...error, isRestarted: true } });
+      }
+    return [...outcomes.values()];
+  }
+
+  /** Runs an event with each combination of random choices, and with each power loss that can interrupt it. */
+  *#runAllChoices(handled: NodeEvent, failingCall?: number): Generator<{ run: NodeRun; crash?: Crash }> {
+    const choices = new Choices();
     do {
       if (choices.combinations > MAX_COMBINATIONS)
         throw new ContractError(
           `when ${this.describe(handled)}, it makes too many random choices: ` +
             `expected at most ${MAX_COMBINATIONS} combinations`,
         );
-      const run = this.#execute(handled, choices);
+      const run = this.#execute(handled, choices, { failingCall });
       // A node can also crash before the event's first sync completes.
-      const isSyncing = run.settle() && !run.disk.isClean;
+      const isSyncing = run.settle() && !run.disk.isClean && failingCall === undefined;
       if (this.#mayCrash && (isSyncing || handled.event === CRASH)) {
         const writeCount = run.disk.earlier.length;
         for (let keptCount = 0; keptCount <= writeCount; keptCount += 1) {
-          const crashed = this.#execute(handled, choices.repeat());
+          const crashed = this.#execute(handled, choices.repeat(), { failingCall });
           crashed.settle();
           crashed.crash(keptCount);
           endAllSyncs(crashed);
-          add(crashed, { survives: survivorsOf(keptCount, writeCount) });
+          yield { run: crashed, crash: { survives: survivorsOf(keptCount, writeCount) } };
         }
       }
       if (handled.event === CRASH) continue;
       endAllSyncs(run);
       if (run.hasReadClock) this.#assertTimeIndependent(handled, run, choices);
-      add(run);
-      callCount = Math.max(callCount, run.disk.calls.length);
-    } while (choices.advance());
-    // As in a normal run, faults start after the first boot.
-    if (this.#mayCrash && this.#scope.hasDiskErrors === true && handled.event !== BOOT)
-      for (let position = 0; position < callCount; position += 1) this.#failCall(handled, position, add);
-    return [...outcomes.values()];
-  }
-
-  /** Finds the outcomes of an event in which the write or sync at this position fails. */
-  #failCall(handled: NodeEvent, position: number, add: (run: NodeRun, crash: Crash) => void): void {
-    const choices = new Choices();
-    do {
-      const run = this.#execute(handled, choices, { failingCall: position });
-      endAllSyncs(run);
-      const calls = run.disk.calls.slice(0, position + 1);
-      const call = calls[position];
-      if (call === undefined) continue;
-      const isRestarted = run.hasStopped;
-      if (isRestarted) run.restart();
-      endAllSyncs(run);
-      add(run, { call, occurrence: calls.filter((each) => each === call).length, isRestarted });
+      yield { run };
     } while (choices.advance());
   }
 
   /** Throws ContractError if the handler behaves differently at a later time. A node may still record its boot time. */
   #assertTimeIndependent(handled: NodeEvent, run: NodeRun, choices: Choices): void {
     if (this.#scope.stopsClocks === true || handled.event === BOOT) return;
-    const later = this.#execute(handled, choices.repeat(), { nowMicros: LATER_MICROS });
+    const later = this.#execute(handled, choices.repeat(), {
+      nowMicros: LATER_MICROS,
+      failingCall: run.disk.failingCall,
+    });
     endAllSyncs(later);
     const resultOf = ({ id, snapshot, effects, historySteps, finding }: NodeRun): string =>
       encode([this.#relevantPart(id, snapshot), effects, historySteps, finding?.property]);

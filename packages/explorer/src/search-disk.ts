@@ -59,6 +59,10 @@ export class SearchDisk implements Disk {
     this.isSyncing = false;
   }
 
+  get hasFailed(): boolean {
+    return this.failingCall !== undefined && this.failingCall < this.calls.length;
+  }
+
   /** Records a call, and returns whether it fails. */
   fails(kind: string): boolean {
     return this.calls.push(kind) - 1 === this.failingCall;

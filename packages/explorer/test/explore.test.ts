@@ -1,5 +1,5 @@
 import { always, defineScenario, eventually, program, type Node } from '@barksim/authoring';
-import type { FaultKind, NodeId, NodeProgram } from '@barksim/sim-core';
+import type { FaultKind, Host, NodeId, NodeProgram, Typed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { explore } from '../src/index.ts';
 
@@ -85,50 +85,70 @@ it('finds a crash between two writes of one handler', () => {
 });
 
 describe('disk errors', () => {
-  type Mistake = 'ignores a failed write' | 'ignores a failed sync' | 'none';
+  type Reaction = 'throws' | 'exits' | 'ignores writes' | 'ignores syncs' | 'ignores writes in recovery';
 
-  function storeWith(mistake: Mistake, faults: readonly FaultKind[] = ['crash', 'call-fault']) {
-    const store: NodeProgram<{ isLost: boolean }, never, { type: 'save' | 'confirm' }, undefined> = {
+  /** The store saves a value and confirms it to a client. After a restart, it moves the value to another cell. */
+  function storeThat(reaction: Reaction, faults: readonly FaultKind[] = ['crash', 'call-fault']) {
+    function write(host: Host, name: string, isIgnored: boolean): void {
+      try {
+        host.disk.cell(name).write(1);
+      } catch (error) {
+        if (reaction === 'exits') host.exit(1);
+        if (!isIgnored) throw error;
+      }
+    }
+    const store: NodeProgram<{ hasValue: boolean }, Typed, Typed, undefined> = {
       kind: 'store',
-      messageTypes: [],
-      timerTypes: ['save', 'confirm'],
+      messageTypes: ['saved'],
+      timerTypes: ['save'],
       start(host) {
-        host.after(10_000, { type: 'save' });
-        return { isLost: false };
+        const hasValue = host.disk.cellNames().length > 0;
+        if (hasValue) {
+          write(host, 'moved', reaction === 'ignores writes in recovery');
+          host.disk.cell('value').remove();
+        } else host.after(10_000, { type: 'save' });
+        return { hasValue: host.disk.cellNames().length > 0 };
       },
       onMessage() {},
-      onTimer(state, { type }, host) {
-        const cell = host.disk.cell('value');
-        if (type === 'confirm') return void (state.isLost = cell.read() !== 1);
-        try {
-          cell.write(1);
-        } catch (error) {
-          if (mistake !== 'ignores a failed write') throw error;
-        }
-        host.whenDurable({ type: 'confirm' });
+      onTimer(state, _timer, host) {
+        write(host, 'value', reaction === 'ignores writes');
+        state.hasValue = true;
+        host.sendWhenDurable(1, { type: 'saved' });
       },
       onSyncFailed(_state, error, host) {
-        if (mistake !== 'ignores a failed sync') throw error;
-        host.whenDurable({ type: 'confirm' });
+        if (reaction !== 'ignores syncs') throw error;
+        host.send(1, { type: 'saved' });
       },
     };
-    const checks = [always('confirmed values are saved', ({ store }) => !store.state.isLost || 'it is lost')];
-    return defineScenario({ name: 'store', nodes: { store }, faults, duration: '1s', checks });
+    const client = program({
+      start: (_node: Node<{ type: 'saved' }>) => ({ isSaved: false }),
+      on: { saved: (state) => void (state.isSaved = true) },
+    });
+    return defineScenario({
+      name: 'store',
+      nodes: { store, client },
+      faults: { kinds: faults, on: ['store'] },
+      duration: '1s',
+      checks: [
+        always('no value is lost', ({ store, client }) => !store.isUp || store.state.hasValue || !client.state.isSaved),
+      ],
+    });
   }
 
   it.each([
-    ['ignores a failed write', 'write value'],
-    ['ignores a failed sync', 'sync disk'],
-  ] as const)('expose a program that %s', (mistake, call) => {
-    expect(explore(storeWith(mistake)).report?.plan.faults).toMatchObject([{ action: 'fail', call }]);
+    ['ignores writes', 'write value'],
+    ['ignores syncs', 'sync disk'],
+    ['ignores writes in recovery', 'write moved'],
+  ] as const)('expose a program that %s', (reaction, call) => {
+    expect(explore(storeThat(reaction)).report?.plan.faults.at(-1)).toMatchObject({ action: 'fail', call });
   });
 
-  it('may stop a program', () => {
-    expect(explore(storeWith('none')).end).toBe('complete');
+  it.each(['throws', 'exits'] as const)('do not expose a program that %s', (reaction) => {
+    expect(explore(storeThat(reaction)).end).toBe('complete');
   });
 
   it("don't happen if the scenario's faults leave out `call-fault`", () => {
-    expect(explore(storeWith('ignores a failed write', ['crash'])).end).toBe('complete');
+    expect(explore(storeThat('ignores writes', ['crash'])).end).toBe('complete');
   });
 });
 
