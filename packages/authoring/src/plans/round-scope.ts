@@ -1,4 +1,4 @@
-/** Limits fault rounds (a series of shifting partitions) to the nodes and fault kinds that the scenario allows. */
+/** Limits fault rounds (a series of shifting partitions) to the nodes and faults that the scenario allows. */
 import {
   ROUND_KINDS,
   SeededStreams,
@@ -73,7 +73,7 @@ export function survivorOptionsOf(definition: Definition, plan: Plan, servers: r
 
 /**
  * Lists what the power losses that a search adds may leave of unsynced writes. A custom `faults.draw` doesn't say what
- * its nodes' file systems promise, so it only gets the outcomes that keep writes in order, and only if it sets any.
+ * its nodes' file systems promise, so its writes survive in order. If it never sets `survives`, they are all lost.
  */
 export function survivorsOf(definition: Definition, plan: Plan, { nodes }: RoundScope): readonly Survivors[] {
   if (definition.faults.isDrawn) return listSurvivors(nodes, survivorOptionsOf(definition, plan, nodes));

@@ -8,7 +8,7 @@
  * Some runs also cut a callee's power right after it acknowledges a write. These targets have a separate, slower
  * rotation, because the crash wipes out the effects of other faults and real servers are expensive to boot.
  *
- * Other runs consist of power losses that tear file operations. One loss rarely leaves the very state that a recovery
+ * Other runs consist of power losses that tear file operations. One loss rarely leaves the exact state that a recovery
  * can't handle, so these runs have several.
  */
 import {

@@ -165,7 +165,7 @@ export function chooseFaults({ candidates }: Survey): Trial[] {
 
 /**
  * For a service without a database, returns two test cases for each route that writes files. Both cut the power right
- * after the route responds. One loses all unsynced writes, and the other only some of them, as `partial` says.
+ * after the route responds. One loses all unsynced writes, and the other has the `partial` outcome.
  */
 export function choosePowerLosses({ candidates, usesReads }: Survey, partial: Survivors): Trial[] {
   const losses = new Map<string, Trial>();

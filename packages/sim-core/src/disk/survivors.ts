@@ -79,7 +79,7 @@ function drawUnordered(changes: readonly Change[], stream: RandomStream): Surviv
   const endedFiles = new Set<unknown>();
   return changes.map(({ type, file }) => {
     if (endedFiles.has(file)) return LOST;
-    if (type === 'file-data') return stream.pick<Survival>([LOST, KEPT, TORN]);
+    if (type === 'file-data') return stream.pick(ANY_SECTORS);
     if (stream.chance(500_000)) return KEPT;
     endedFiles.add(file);
     return type === 'record' ? stream.pick<Survival>([LOST, TORN]) : LOST;

@@ -9,7 +9,7 @@ export const SURVIVORS = ['nothing', 'everything', 'prefix', 'metadata', 'subset
  * - `nothing` or `everything`.
  * - `prefix`: the oldest writes, and maybe the first sectors of the next one.
  * - `metadata`: names, truncations, log records and cells, but no file data. A file that grew may end in zeros.
- * - `subset`: any sectors of file data, and the oldest of the other changes.
+ * - `subset`: any sectors of file data, and the oldest of the other changes. A file that grew may end in zeros.
  * - `unordered`: like `subset`, but each log and cell keeps its own oldest writes, and a log can end in a torn record.
  *   This goes beyond the disk contract, so random faults never pick it by default.
  */

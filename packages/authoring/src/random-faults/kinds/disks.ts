@@ -35,14 +35,17 @@ export const DISKS: Generators = {
   'disk-full': {
     drawFields(drawing) {
       const { cluster, random } = drawing;
-      const restarts = cluster.allowsKills === true && cluster.nodeKinds?.some(({ isBlackBox }) => isBlackBox) === true;
+      const nodes = drawServers(drawing);
+      // As after a `call-fault`, a Linux program needs a restart, and any other may get one.
+      const needsRestart = cluster.nodeKinds?.some(({ isBlackBox }) => isBlackBox) === true;
+      const restarts = cluster.allowsKills === true && (needsRestart || random.chance(500_000));
       const window = endBeforeRestarts(drawing);
       // Records that are appended between the error and the restart can end up behind a partial one.
       const restart = restarts && {
         fullMicros: Math.ceil(((window.until - window.at) * random.int(25, 100)) / 100),
         restarts,
       };
-      const fields = { nodes: drawServers(drawing), ...window, ...restart };
+      const fields = { nodes, ...window, ...restart };
       if (!hasFeature(cluster, 'partial-writes') || random.chance(500_000)) return fields;
       // Leave a little space, so that a write can partially succeed. We don't know how much the program stores.
       return { ...fields, capacityBytes: random.int(1, 2 ** random.int(10, 18)) };

@@ -71,8 +71,8 @@ export function findErasureIn<Call>(
   for (const call of calls) {
     const { action, path, to } = changeOf(call);
     if (to === name || (path === name && ERASING.has(action))) return [...moves, call];
-    if (path !== name || action !== 'rename') continue;
-    name = to!;
+    if (path !== name || to === undefined) continue;
+    name = to;
     moves = [call];
   }
   return [];

@@ -2,7 +2,8 @@
 import type { Survivors } from '@barksim/sim-core';
 import { isFault, isLife, type Fact, type FactsOfRun, type FaultFact, type LifeFact } from '../facts/facts.ts';
 
-const ANY_ORDER = 'unsynced sectors can survive out of order, and a name or a truncation without the data';
+const ANY_ORDER =
+  'unsynced sectors can survive out of order, and a name, a truncation or a new length without the data';
 const LOST_DATA: Readonly<Record<Survivors, string | undefined>> = {
   nothing: 'a power loss can undo a write until its own file is synced',
   everything: undefined,

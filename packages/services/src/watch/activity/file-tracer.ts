@@ -8,8 +8,8 @@ import { currentContext, type Context } from './origins.ts';
 import type { TracedCall } from './traced-call.ts';
 
 /**
- * The system calls that always modify a file or directory, and are always traced. Others, such as `open`, are only
- * traced if they fail or return data.
+ * The system calls that always modify a file or directory, and are always traced. `open` and `mkdir` only modify
+ * one if they set `isWriting`. They and all other calls are only traced if they fail or return data.
  */
 export const CHANGING: ReadonlySet<string> = new Set([
   'write',

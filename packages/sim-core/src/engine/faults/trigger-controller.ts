@@ -178,9 +178,9 @@ export class TriggerController {
     const sumAt = (id: NodeId): Micros =>
       this.#delays.reduce((sum, each) => (each.node === id ? sum + each.extraMicros : sum), 0);
     // A link gets the delays of both its ends.
-    const ofPeer = Math.max(0, ...this.#delays.map((each) => (each.node === node ? 0 : sumAt(each.node))));
-    const latest = until + sumAt(node) + ofPeer + extraMicros;
-    if (sumAt(node) > 0 && latest > this.#endMicros * (1 + MAX_OVERHANG)) return false;
+    const peerMicros = Math.max(0, ...this.#delays.map((each) => (each.node === node ? 0 : sumAt(each.node))));
+    const latestMicros = until + sumAt(node) + peerMicros + extraMicros;
+    if (sumAt(node) > 0 && latestMicros > this.#endMicros * (1 + MAX_OVERHANG)) return false;
     this.#delays.push({ node, until, extraMicros });
     return true;
   }
