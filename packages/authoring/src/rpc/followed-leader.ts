@@ -37,7 +37,8 @@ export function followFirst(service: readonly NodeId[]): FollowedLeader {
  * followOther(leader, [0, 1, 2], 2); // leader.node is 2
  */
 export function followOther(followed: FollowedLeader, service: readonly NodeId[], named: NodeId = NOBODY): void {
-  followed.isHint = named !== NOBODY && !followed.isHint;
+  // A leader that isn't ready names itself. Asking it again right away would loop, and duplicates would multiply.
+  followed.isHint = named !== NOBODY && named !== followed.node && !followed.isHint;
   if (!followed.isHint) followed.turn = service[(service.indexOf(followed.turn) + 1) % service.length]!;
   followed.node = followed.isHint ? named : followed.turn;
 }

@@ -300,6 +300,12 @@ describe('a chunk server', () => {
       }
     });
 
+    it('waits for its next tick if the master redirects it to itself', () => {
+      state = program.start(host, OPTIONS);
+      host.takeSent();
+      expect(deliver({ type: 'other-master', request: 0, leader: MASTER }, MASTER)).toEqual([]);
+    });
+
     it('registers again if a new leader accepts an outdated registration', () => {
       adopt(1, true);
       host.monotonicMicros += 1_000;
