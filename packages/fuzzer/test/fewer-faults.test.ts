@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Fault } from '@barksim/sim-core';
 import type { FailingRun, Stage } from '../src/shrink/failing-run.ts';
-import { keepOneFault, removeKinds, simplifyFaults } from '../src/shrink/fewer-faults.ts';
+import { keepOneFault, removeKinds, simplifySurvivors } from '../src/shrink/fewer-faults.ts';
 
 const fault = (kind: 'crash' | 'pause' | 'kill', at: number, nodes = [0]): Fault => ({
   kind,
@@ -49,5 +49,5 @@ it.each([
   const crash = { ...fault('crash', 1), survives: 'subset' } as Fault;
   const fails = ([first]: readonly Fault[]): boolean =>
     (failing as unknown[]).includes((first as { survives?: string }).survives);
-  expect(shrink(simplifyFaults, [crash], fails).faults).toEqual([{ ...fault('crash', 1), ...expected }]);
+  expect(shrink(simplifySurvivors, [crash], fails).faults).toEqual([{ ...fault('crash', 1), ...expected }]);
 });

@@ -117,10 +117,10 @@ export function* simplifyFaults(
   return smallest;
 }
 
-/** Returns variants of a fault with simpler survivors, half the duration, fewer calls or one fewer node. */
+/** Returns variants of a fault with half the duration, fewer calls or one fewer node. */
 function simplerFaults(fault: Fault, mayHalve: MayHalve): Fault[] {
   const fields = fault as unknown as Readonly<Record<string, unknown>>;
-  const simpler: object[] = withSimplerSurvivors(fault);
+  const simpler: object[] = [];
   const { at, until } = fields as { at: number; until?: number };
   if (until !== undefined && mayHalve(fault, until - at))
     simpler.push({ ...fault, until: at + Math.floor((until - at) / 2) });
@@ -138,11 +138,19 @@ function simplerFaults(fault: Fault, mayHalve: MayHalve): Fault[] {
   return simpler as Fault[];
 }
 
-function withSimplerSurvivors(fault: Fault): object[] {
-  if (!('survives' in fault)) return [];
-  const { survives = 'nothing', ...rest } = fault;
-  const simpler = SURVIVORS.slice(0, SURVIVORS.indexOf(survives));
-  return simpler.map((choice) => (choice === 'nothing' ? rest : { ...rest, survives: choice }));
+/** Gives each power loss the simplest outcome that still fails, even if that doesn't make the run any shorter. */
+export function* simplifySurvivors(start: FailingRun): Stage {
+  let smallest = start;
+  for (const [position, fault] of start.plan.faults.entries()) {
+    if (!('survives' in fault)) continue;
+    const { survives = 'nothing', ...rest } = fault;
+    const candidates = SURVIVORS.slice(0, SURVIVORS.indexOf(survives)).map((choice) => {
+      const simpler = (choice === 'nothing' ? rest : { ...rest, survives: choice }) as Fault;
+      return changePlan(smallest, { faults: smallest.plan.faults.with(position, simpler) });
+    });
+    smallest = yield* firstFailing(smallest, candidates);
+  }
+  return smallest;
 }
 
 /** Returns every way to remove one element. Never empties the list, because an empty list can mean all nodes. */

@@ -14,7 +14,14 @@ import {
 import { startEarlier } from './earlier-times.ts';
 import { changePlan, sizeOf, type Candidate, type FailingRun, type Stage, type StartStage } from './failing-run.ts';
 import { targetByTime, endAfterEffects, removeUnused } from './fault-effects.ts';
-import { keepOneFault, replacePowerLosses, removeFaults, removeKinds, simplifyFaults } from './fewer-faults.ts';
+import {
+  keepOneFault,
+  replacePowerLosses,
+  removeFaults,
+  removeKinds,
+  simplifyFaults,
+  simplifySurvivors,
+} from './fewer-faults.ts';
 import { dropMessages, restoreMessages, silenceLinks } from './fewer-messages.ts';
 import { overlapWork, removeWorkKinds, removeWork } from './less-work.ts';
 import { replaceFaultsByChance, replaceFaultsByOne } from './other-causes.ts';
@@ -95,6 +102,7 @@ const FEWEST_EVENTS: Strategy = {
       }
       yield removeFaults;
       yield (run) => simplifyFaults(run);
+      yield simplifySurvivors;
       yield restoreMessages;
     },
   ],
@@ -137,8 +145,8 @@ const fewestFaults = (work: PlannedWork | undefined): Strategy => ({
         for (const stage of [overlapWork, replaceFaultsByChance, replaceFaultsByOne]) smallest = yield stage;
       } while (isSimpler(smallest.plan, before, work));
       yield (run) => simplifyFaults(run, ({ kind }, lengthMicros) => kind !== 'call-fault' && lengthMicros > SECOND);
-      for (const stage of [startEarlier, endAfterEffects, simplifySettings, removeUnused, replacePowerLosses])
-        yield stage;
+      for (const stage of [startEarlier, endAfterEffects, simplifySettings, removeUnused]) yield stage;
+      for (const stage of [simplifySurvivors, replacePowerLosses]) yield stage;
     },
   ],
   overtimeCapsMicros: [5 * SECOND, MINUTE],
