@@ -130,6 +130,17 @@ describe('a fault that targets a file operation', () => {
     expect(possible).toContain(output['overwriter']![0]);
   });
 
+  it('knows an open file by its new name after a rename', async () => {
+    const renamer = `
+      import fs from 'node:fs';
+      const descriptor = fs.openSync('next', 'w');
+      fs.renameSync('next', 'log');
+      setTimeout(() => {
+        try { fs.writeSync(descriptor, 'a'); } catch (error) { console.log(error.code); }
+      }, 100);`;
+    expect(await run({ renamer }, { call: 'write log', action: 'fail' })).toEqual({ renamer: ['EIO'] });
+  });
+
   it('only fails a mkdir that has a directory to create', async () => {
     const maker = `
       import fs from 'node:fs';

@@ -28,7 +28,8 @@ type Path = string | Uint8Array;
 type Encoding = BufferEncoding | 'buffer' | undefined;
 
 interface OpenFile {
-  readonly path: string;
+  /** The name under which the file was opened, or to which this process has renamed it since. */
+  path: string;
   readonly number: number;
   /** The inode as it was when the file was opened. The file may have been unlinked since. */
   readonly inode: Inode;
@@ -446,6 +447,7 @@ export class SystemCalls {
   rename(from: Path, to: Path): void {
     this.#begin('rename', from, { dest: textOf(to) });
     this.#volume.rename(textOf(from), textOf(to));
+    for (const file of this.#files.values()) if (file.path === textOf(from)) file.path = textOf(to);
   }
 
   link(from: Path, to: Path): void {
