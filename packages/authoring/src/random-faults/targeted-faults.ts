@@ -153,7 +153,15 @@ export class CallTargeter {
     if (period !== undefined && (targetedRun + 1n) % period === 0n)
       return Array.from({ length: TEARING.count }, () => this.#drawTearing(random));
     const turn = period === undefined ? targetedRun : targetedRun - targetedRun / period;
-    return [...this.#drawTurn(random, turn), ...this.#drawCalleeCrashes(random, turn)];
+    const faults = this.#drawTurn(random, turn).filter((fault) => !this.#mayExceedLimit(fault));
+    return [...faults, ...this.#drawCalleeCrashes(random, turn)];
+  }
+
+  /** Whether a fault on any call could stop a node with a disk error, unseen by the limit on impaired nodes. */
+  #mayExceedLimit({ call, action, nodes, restartAfterMicros }: CallFault): boolean {
+    const { stopsKnownNodes, profile, groups } = this.#options;
+    if (!stopsKnownNodes || call !== undefined || action !== 'fail' || restartAfterMicros !== undefined) return false;
+    return profile.diskUsers.some((group) => groups[group]?.some((node) => nodes.includes(node)));
   }
 
   /**
@@ -231,12 +239,14 @@ export class CallTargeter {
   }
 
   #isPossible(call: ProfiledCall, action: CallAction): boolean {
-    const { servers, stops } = this.#options;
+    const { servers, stops, stopsKnownNodes } = this.#options;
     const isServer = servers.includes(this.#callersOf(call)[0]!);
     if (!canAffect(action, call)) return false;
     if (stopsCaller(action)) return isServer && stops.includes(action);
     // Most state machines stop on a disk error.
     if (call.isAtomic === true && !stops.includes('kill')) return false;
+    // Any other program may stop too, and a limit on impaired nodes only counts a fault that restarts it.
+    if (call.medium === 'file' && stopsKnownNodes && !stops.includes('kill')) return false;
     // An abort tests the receiver. To the caller, it looks like a lost reply.
     if (action === 'abort') return !isServer;
     return isServer || !(call.medium === 'file' || action === 'answer');
@@ -298,8 +308,9 @@ export class CallTargeter {
    * but only a restart shows what the error has done to its files.
    */
   #drawRestart(random: RandomStream, call: ProfiledCall): boolean {
-    const isBlackBox = this.#options.nodeKinds?.[this.#callersOf(call)[0]!]!.isBlackBox === true;
-    return call.isAtomic === true || isBlackBox || random.chance(500_000);
+    const { nodeKinds, stopsKnownNodes } = this.#options;
+    const isBlackBox = nodeKinds?.[this.#callersOf(call)[0]!]!.isBlackBox === true;
+    return call.isAtomic === true || isBlackBox || stopsKnownNodes || random.chance(500_000);
   }
 
   #drawCallers(random: RandomStream, call: ProfiledCall, action: CallAction): readonly NodeId[] {

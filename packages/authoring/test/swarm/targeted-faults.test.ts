@@ -106,3 +106,12 @@ it.each([
   expect(new Set(faults.map(({ action }) => action))).toEqual(new Set(['crash']));
   expect(new Set(faults.map(({ survives }) => survives))).toEqual(new Set(outcomes));
 });
+
+it('restarts the caller after any possible disk error if a limit on impaired nodes has to count it', () => {
+  const options = { stops: ['kill'], stopsKnownNodes: true } as const;
+  const errors = runsWith([{ group: 'db', medium: 'file' }, { group: 'db' }], options)
+    .flat()
+    .filter(({ action, call }) => action === 'cut-write' || (action === 'fail' && call === undefined));
+  expect(errors.length).toBeGreaterThan(0);
+  expect(errors.filter(({ restartAfterMicros }) => restartAfterMicros === undefined)).toEqual([]);
+});
