@@ -35,4 +35,5 @@ export { announcePreparation, listenToPreparations } from './run/preparations.ts
 export { checkFaults } from './engine/faults/check-fault.ts';
 export { IncrementalCopier } from './plain-data/incremental-copier.ts';
 export { nameRoute } from './engine/exchanges.ts';
+export { findDiskError } from './disk/disk-error.ts';
 export { DISK_METHODS, diskCallOf, isDiskCall, SYNC_CALL, type DiskMethod } from './values/calls.ts';

@@ -36,3 +36,13 @@ export class DiskError extends Error {
     this.freeBytes = freeBytes;
   }
 }
+
+/** Returns the DiskError that a program has thrown, either by itself or as the `cause` of another error. */
+export function findDiskError(error: unknown): DiskError | undefined {
+  const chain = new Set([error]);
+  for (const each of chain) {
+    if (each instanceof DiskError) return each;
+    if (each instanceof Error) chain.add(each.cause);
+  }
+  return undefined;
+}

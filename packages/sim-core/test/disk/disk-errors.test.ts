@@ -38,6 +38,18 @@ describe('a disk error that a handler does not catch', () => {
     expect(world.results.tally.coverage.get('effect/read-errors')).toBe(1);
   });
 
+  it('is no violation as the cause of another error either', () => {
+    const wrapper = inbox({
+      start: tick,
+      onTimer() {
+        throw new Error('cannot save', { cause: new DiskError('EIO', 'write', 'log') });
+      },
+    });
+    const world = worldOf({ programs: [wrapper] });
+    world.runUntil(20_000);
+    expect([world.view.isUp(0), world.results.findings.firstViolation]).toEqual([false, null]);
+  });
+
   it('does not stop a program that catches it', () => {
     const careful = inbox({
       start: tick,

@@ -1,4 +1,4 @@
-import { DiskError } from '../../disk/disk-error.ts';
+import { findDiskError, type DiskError } from '../../disk/disk-error.ts';
 import type { WithLoss } from '../node/node-life.ts';
 
 /** Thrown by `host.exit` to end a program. Programs must not catch it. */
@@ -26,6 +26,7 @@ export class StopSignal extends Error {
 /** An error that stops a program without violating a property. */
 export type ProgramEnd = DiskError | ExitSignal | StopSignal;
 
-export function isProgramEnd(error: unknown): error is ProgramEnd {
-  return error instanceof DiskError || error instanceof ExitSignal || error instanceof StopSignal;
+/** Returns the reason for which a program stops, or undefined if the error is a bug. */
+export function findProgramEnd(error: unknown): ProgramEnd | undefined {
+  return error instanceof ExitSignal || error instanceof StopSignal ? error : findDiskError(error);
 }

@@ -7,7 +7,7 @@
 import { Immer, current, enableMapSet, enablePatches, isDraft, type Draft, type Patch } from 'immer';
 import { digest } from '../../fingerprint/digest.ts';
 import { copyData } from '../../plain-data/plain-data.ts';
-import { isProgramEnd, type ProgramEnd } from './exit-signal.ts';
+import { findProgramEnd, type ProgramEnd } from './exit-signal.ts';
 
 enableMapSet();
 enablePatches();
@@ -76,8 +76,9 @@ export class ImmerRunner {
     try {
       recipe(draft);
     } catch (error) {
-      if (!isProgramEnd(error)) throw error;
-      this.escaped = error;
+      const end = findProgramEnd(error);
+      if (end === undefined) throw error;
+      this.escaped = end;
     } finally {
       GLOBALS.structuredClone = structuredClone;
     }

@@ -1,7 +1,7 @@
 /** Formats new disks and boots nodes. */
 import { ContractError } from '../../validation/contract-error.ts';
 import { refusePromises } from '../handlers/moment.ts';
-import { isProgramEnd, type ProgramEnd } from '../handlers/exit-signal.ts';
+import { findProgramEnd, type ProgramEnd } from '../handlers/exit-signal.ts';
 import { endProgram } from './node-life.ts';
 import type { SimNode } from './sim-node.ts';
 import type { World } from '../world.ts';
@@ -30,8 +30,8 @@ export function boot(node: SimNode, world: World): void {
     world.faults.calls.throwIfStopped();
   } catch (thrown) {
     const error = world.faults.calls.takeStop() ?? thrown;
-    if (!isProgramEnd(error)) throw error;
-    end = error;
+    end = findProgramEnd(error);
+    if (end === undefined) throw error;
   }
   if (Object.prototype.toString.call(state) === '[object Promise]') {
     throw new ContractError(

@@ -166,6 +166,10 @@ const diskFull: FaultDefinition<DiskFullFault> = {
     optional('fullMicros', 'micros', 'time until there is space again', 'until the fault ends'),
     flag('restarts', 'programs that got a disk error are restarted when the fault ends'),
   ],
+  problem({ restarts, until }) {
+    if (restarts !== true || until !== undefined) return undefined;
+    return 'restarts applies when the fault ends, but it never does: add `until`';
+  },
   impairs: ({ nodes }) => nodes,
   applyToDisk({ at, capacityBytes = 0, fullMicros = Infinity }, disk, _node, world) {
     disk.addConditions().capacities.push(() => (world.nowMicros < at + fullMicros ? capacityBytes : Infinity));
