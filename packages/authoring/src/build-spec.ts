@@ -114,7 +114,9 @@ export class SpecBuilder {
           return combineObservers(observers.filter((each) => each !== undefined));
         },
       }),
-      deadlines: checkers.flatMap(({ deadline }, at) => deadline?.(checked, (view) => observed.get(view)?.[at]) ?? []),
+      deadlines: checkers.flatMap(({ deadline, needsClock = false }, at) =>
+        needsClock && plan.isExplored === true ? [] : (deadline?.(checked, (view) => observed.get(view)?.[at]) ?? []),
+      ),
       ...(endRules && { endRules }),
       ...(checks.phase && { liveness: demandOf(checks.phase, servers, definition.locate) }),
       harms: definition.harmsOf(checks, cluster),

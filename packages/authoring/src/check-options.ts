@@ -74,6 +74,7 @@ const EXPLORE = s.object<ExploreOptions<string, unknown>>({
   messages: BOUND,
   timers: BOUND,
   crashes: BOUND,
+  errors: BOUND,
   duplicates: BOUND,
   operations: BOUND,
 });

@@ -22,19 +22,21 @@ export interface ExploreOptions<Name extends string, Views> extends Partial<Expl
 
 /** Throws ContractError if an exhaustive search would ignore part of the scenario. */
 export function checkExplorable(
-  { name, explore }: ScenarioOptions<any, any>,
+  { explore }: ScenarioOptions<any, any>,
   { draw }: FaultOptions,
   { checkers }: CheckList,
   { nodeKinds }: Cluster,
 ): void {
   const refuse = (reason: string): never => {
-    throw new ContractError(`cannot explore ${name}: ${reason}`);
+    throw new ContractError(reason);
   };
   if (!nodeKinds.every(({ canCheckpoint }) => canCheckpoint)) refuse('all nodes must be state machines');
   if (checkers.some(({ needsEvents }) => needsEvents))
     refuse('observer() needs events, but the search only visits states; use always() instead');
   if (draw !== undefined && explore === undefined)
     refuse('the search ignores `faults.draw`; add `explore: {}` to the scenario to explore it without those faults');
+  if (checkers.some(({ needsClock, phase }) => needsClock === true || phase !== undefined) && explore === undefined)
+    refuse('the search has no clock, so it ignores progress() and liveness(); add `explore: {}` to go on without them');
 }
 
 /**
@@ -55,11 +57,11 @@ export function exploreScope(
   };
   const cluster = clusterFor({ settings, nodeCounts });
   const { servers } = cluster.faultTargets(faults.on);
+  const hasErrors = faults.allows('call-fault') || faults.allows('write-errors') || faults.allows('sync-fails');
   return {
     plan: { settings, nodeCounts, faults: [], isExplored: true },
-    bounds: { crashes: faults.allows('crash') ? 1 : 0, ...bounds },
+    bounds: { crashes: faults.allows('crash') ? 1 : 0, errors: hasErrors ? 1 : 0, ...bounds },
     servers,
-    hasDiskErrors: faults.draws('call-fault') && faults.allowsKills,
     symmetric: [...new Set(symmetric)].map((group) => cluster.roster.groups[group] ?? []),
     stopsClocks: stopClocks,
     ...(within !== undefined && { isWithin: (view) => within(cluster.view(view)) }),

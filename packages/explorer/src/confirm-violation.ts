@@ -11,7 +11,7 @@ import {
   type Scenario,
   type ExploreScope,
 } from '@barksim/sim-core';
-import { timerEvent, type Crash, type Effect } from './node-states.ts';
+import { timerEvent, type Effect, type StepFaults } from './node-states.ts';
 import type { FoundViolation } from './search.ts';
 
 /** Virtual time between a counterexample's events. It is long enough for a disk sync to finish. */
@@ -47,7 +47,7 @@ function timeOf(step: number): Micros {
   return (step + 1) * STEP_MICROS;
 }
 
-function faultsOf({ survives, error }: Crash, nodes: readonly NodeId[], step: number): Fault[] {
+function faultsOf({ survives, error }: StepFaults, nodes: readonly NodeId[], step: number): Fault[] {
   const faults: Fault[] = [];
   if (survives !== undefined) {
     // Crash after the handler has run, but before its writes are durable.
@@ -56,8 +56,7 @@ function faultsOf({ survives, error }: Crash, nodes: readonly NodeId[], step: nu
   }
   if (error !== undefined) {
     const { isRestarted, ...call } = error;
-    // This leaves time for a sync before the restart, and for another after it.
-    const restart = isRestarted && { restartAfterMicros: STEP_MICROS / 2 };
+    const restart = isRestarted && { restartAfterMicros: CRASH_MICROS };
     const window = { at: timeOf(step) - 1, until: timeOf(step + 1) - 1 };
     faults.push({ kind: 'call-fault', nodes, action: 'fail', ...call, ...restart, ...window });
   }
@@ -94,9 +93,8 @@ class PathSchedule {
         if (!isDuplicated) this.#pending = this.#pending.filter((other) => other !== handled);
         this.#interventions.push({ on: handled.on, action: 'at', atMicros: timeOf(step) });
       }
-      const { effects, crash } = outcome;
-      if (crash !== undefined) this.#faults.push(...faultsOf(crash, [node], step));
-      for (const effect of effects) this.#add(node, effect);
+      this.#faults.push(...faultsOf(outcome, [node], step));
+      for (const effect of outcome.effects) this.#add(node, effect);
     }
     for (const [place, { on, isTimer }] of this.#pending.entries()) {
       // To confirm a stuck state, run the remaining events after the path. Other runs end before those events are due.

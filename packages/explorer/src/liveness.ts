@@ -32,7 +32,7 @@ export class Liveness {
   #turn = 0;
 
   constructor(options: StateSpaceOptions, checker: PropertyChecker, maxStates: number) {
-    const bounds = { ...options.bounds, timers: Infinity, operations: Infinity, crashes: 0, duplicates: 0 };
+    const bounds = { ...options.bounds, timers: Infinity, operations: Infinity, crashes: 0, errors: 0, duplicates: 0 };
     this.#space = new StateSpace({ ...options, bounds, scope: { ...options.scope, losesMessages: false } });
     this.#nodes = options.nodes;
     this.#checker = checker;
@@ -41,8 +41,8 @@ export class Liveness {
   }
 
   /**
-   * Decides whether some run from `start` satisfies the end-of-run properties. The caller must first reset the timer,
-   * crash and duplicate counts in `start` to zero.
+   * Decides whether some run from `start` satisfies the end-of-run properties. The caller must first reset the event
+   * counts in `start` to zero.
    */
   classify(start: Int32Array): LivenessVerdict {
     if (this.#live.find(start) >= 0) return 'live';

@@ -15,7 +15,7 @@ import {
   type Typed,
   readAlways,
 } from '@barksim/sim-core';
-import { SYNC_CALL } from '@barksim/sim-core/internal';
+import { findDiskError, SYNC_CALL } from '@barksim/sim-core/internal';
 import { SearchDisk, type DiskData } from './search-disk.ts';
 
 /** A node between two events, as plain data. */
@@ -149,7 +149,7 @@ export class NodeRun implements Host {
       handler();
     } catch (error) {
       if (error instanceof ContractError) throw error;
-      this.hasStopped ||= error instanceof DiskError && this.disk.hasFailed;
+      this.hasStopped ||= findDiskError(error) !== undefined && this.disk.hasFailed;
       if (this.hasStopped) return;
       const seen = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
       this.finding ??= { property: 'node/no-exception', seen };

@@ -6,6 +6,7 @@ import {
   ContractError,
   parseTaggedJson,
   SECOND,
+  type ExploreBounds,
   type ExploreScope,
   type Micros,
   type NodeId,
@@ -40,22 +41,20 @@ export type Effect =
   | { readonly kind: 'timer'; readonly id: TimerId; readonly type: string };
 
 /** One way in which a node can handle an event. */
-export interface StepOutcome {
+export interface StepOutcome extends StepFaults {
   readonly next: number;
   /** The ids of the messages that the node sent. */
   readonly sent: readonly number[];
   readonly historySteps: readonly HistoryStep[];
   readonly finding: StepViolation | undefined;
-  /** Set if the node lost power during or instead of the event, or got a disk error. Both count as a crash. */
-  readonly crash: Crash | undefined;
   readonly effects: readonly Effect[];
 }
 
-/** A power loss, a disk error, or a power loss with a disk error during the recovery. */
-export interface Crash {
-  readonly survives?: Survivors;
-  /** The event's Nth call of this kind fails. A program that doesn't stop by itself may be restarted too. */
-  readonly error?: { readonly call: string; readonly occurrence: number; readonly isRestarted: boolean };
+export interface StepFaults {
+  /** Set if the node crashed, either in a crash event or while the event's writes were still unsynced. */
+  readonly survives?: Survivors | undefined;
+  /** Set if the event's Nth call of this kind failed. If that stopped the program, it was restarted. */
+  readonly error?: { readonly call: string; readonly occurrence: number; readonly isRestarted: boolean } | undefined;
 }
 
 export interface KnownMessage {
@@ -101,6 +100,7 @@ export class NodeStates {
   readonly #nodes: readonly NodeSpec[];
   readonly #scope: ExploreScope;
   readonly #mayCrash: boolean;
+  readonly #mayFail: boolean;
   readonly #onHandled: OnHandled;
   #bytes = 0;
   /** This array and the next three are indexed by state number. */
@@ -112,8 +112,14 @@ export class NodeStates {
   readonly messages: KnownMessage[] = [];
   readonly #messageNumbers = new Map<string, number>();
 
-  constructor(nodes: readonly NodeSpec[], scope: ExploreScope, mayCrash: boolean, onHandled: OnHandled) {
-    this.#mayCrash = mayCrash;
+  constructor(
+    nodes: readonly NodeSpec[],
+    scope: ExploreScope,
+    { crashes, errors }: ExploreBounds,
+    onHandled: OnHandled,
+  ) {
+    this.#mayCrash = crashes > 0;
+    this.#mayFail = errors > 0;
     this.#nodes = nodes;
     this.#scope = scope;
     this.#onHandled = onHandled;
@@ -156,36 +162,27 @@ export class NodeStates {
 
   #findOutcomes(handled: NodeEvent): StepOutcome[] {
     const outcomes = new Map<string, StepOutcome>();
-    const add = (run: NodeRun, crash?: Crash): void => {
-      const outcome = this.#outcomeOf(run, crash);
-      const { next, sent, historySteps, finding } = outcome;
-      const key = encode([next, sent, historySteps, crash !== undefined, finding?.property ?? '']);
+    const add = (run: NodeRun, faults: StepFaults): void => {
+      const outcome = this.#outcomeOf(run, faults);
+      const { next, sent, historySteps, finding, survives, error } = outcome;
+      const key = encode([next, sent, historySteps, survives !== undefined, error !== undefined, finding?.property]);
       if (!outcomes.has(key)) outcomes.set(key, outcome);
     };
     let callCount = 0;
-    for (const { run, crash } of this.#runAllChoices(handled)) {
+    for (const { run, survives } of this.#runAllChoices(handled)) {
       callCount = Math.max(callCount, run.disk.calls.length);
-      add(run, crash);
+      add(run, { survives });
     }
     // As in a normal run, faults start after the first boot.
-    const hasErrors = this.#mayCrash && this.#scope.hasDiskErrors === true && handled.event !== BOOT;
+    const hasErrors = this.#mayFail && handled.event !== BOOT;
     for (let failingCall = 0; hasErrors && failingCall < callCount; failingCall += 1)
-      for (const { run, crash } of this.#runAllChoices(handled, failingCall)) {
-        if (!run.disk.hasFailed) continue;
-        const calls = run.disk.calls.slice(0, failingCall + 1);
-        const call = calls.at(-1)!;
-        const error = { call, occurrence: calls.filter((each) => each === call).length };
-        if (!run.hasStopped) add(run, { ...crash, error: { ...error, isRestarted: false } });
-        run.disk.failingCall = undefined;
-        run.restart();
-        endAllSyncs(run);
-        add(run, { ...crash, error: { ...error, isRestarted: true } });
-      }
+      for (const { run, survives } of this.#runAllChoices(handled, failingCall))
+        if (run.disk.hasFailed) add(run, { survives, error: recoverFromError(run) });
     return [...outcomes.values()];
   }
 
   /** Runs an event with each combination of random choices, and with each power loss that can interrupt it. */
-  *#runAllChoices(handled: NodeEvent, failingCall?: number): Generator<{ run: NodeRun; crash?: Crash }> {
+  *#runAllChoices(handled: NodeEvent, failingCall?: number): Generator<{ run: NodeRun; survives?: Survivors }> {
     const choices = new Choices();
     do {
       if (choices.combinations > MAX_COMBINATIONS)
@@ -203,7 +200,7 @@ export class NodeStates {
           crashed.settle();
           crashed.crash(keptCount);
           endAllSyncs(crashed);
-          yield { run: crashed, crash: { survives: survivorsOf(keptCount, writeCount) } };
+          yield { run: crashed, survives: survivorsOf(keptCount, writeCount) };
         }
       }
       if (handled.event === CRASH) continue;
@@ -253,7 +250,7 @@ export class NodeStates {
     return run;
   }
 
-  #outcomeOf(run: NodeRun, crash: Crash | undefined): StepOutcome {
+  #outcomeOf(run: NodeRun, { survives, error }: StepFaults): StepOutcome {
     const { id, effects, historySteps, finding } = run;
     const numbered = effects.map((effect): Effect =>
       'to' in effect
@@ -269,7 +266,8 @@ export class NodeStates {
       sent: sent.length > 0 ? sent : NONE,
       historySteps: historySteps.length > 0 ? historySteps : NONE,
       finding,
-      crash,
+      survives,
+      error,
       effects: numbered,
     };
   }
@@ -307,6 +305,17 @@ export class NodeStates {
 
 function endAllSyncs(run: NodeRun): void {
   while (run.settle()) run.endSync();
+}
+
+/** Restarts the program if its failed call has stopped it. Returns a description of that call. */
+function recoverFromError(run: NodeRun): StepFaults['error'] {
+  const { disk, hasStopped } = run;
+  const calls = disk.calls.slice(0, disk.failingCall! + 1);
+  const call = calls.at(-1)!;
+  disk.failingCall = undefined;
+  if (hasStopped) run.restart();
+  endAllSyncs(run);
+  return { call, occurrence: calls.filter((each) => each === call).length, isRestarted: hasStopped };
 }
 
 function survivorsOf(keptCount: number, writeCount: number): Survivors {

@@ -12,7 +12,14 @@ import { StateSpace, type StateSpaceOptions, type Visit } from './state-space.ts
 import { grown, StateTable } from './state-table.ts';
 import { Symmetry, type Permutation } from './symmetry.ts';
 
-export const DEFAULT_BOUNDS: ExploreBounds = { messages: 10, timers: 3, crashes: 0, duplicates: 0, operations: 3 };
+export const DEFAULT_BOUNDS: ExploreBounds = {
+  messages: 10,
+  timers: 3,
+  crashes: 0,
+  errors: 0,
+  duplicates: 0,
+  operations: 3,
+};
 
 /** One event in a counterexample, along with its outcome. */
 export interface PathStep {
@@ -80,7 +87,7 @@ export class Search {
 
   constructor(scenario: Scenario, scope: ExploreScope, bounds: ExploreBounds, bug?: string) {
     const spec = scenario.build(scope.plan, bug);
-    const nodes: NodeStates = new NodeStates(spec.nodes, scope, bounds.crashes > 0, (event, outcomes) =>
+    const nodes: NodeStates = new NodeStates(spec.nodes, scope, bounds, (event, outcomes) =>
       symmetry.mirror(event, outcomes),
     );
     const symmetry = new Symmetry(scope.symmetric ?? [], spec.nodes.length, nodes);

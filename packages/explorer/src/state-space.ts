@@ -7,11 +7,13 @@ import type { Histories } from './histories.ts';
 import { BOOT, CRASH, timerEvent, UNBOOTED, type NodeStates, type StepOutcome } from './node-states.ts';
 import type { Permutation } from './symmetry.ts';
 
-/** The crash, duplicate and timer counts are packed into one integer. These are the increments for each. */
+/** The crash, duplicate, disk error and timer counts are packed into one integer. These are the increments for each. */
 const ONE_CRASH = 1;
 const ONE_DUPLICATE = 1 << 8;
-const ONE_TIMER = 1 << 16;
+const ONE_ERROR = 1 << 16;
+const ONE_TIMER = 1 << 20;
 const MAX_COUNT = 0xff;
+const MAX_ERRORS = 0xf;
 
 /** Size of the cache that records which messages a node state ignores. It is small enough for the CPU cache. */
 const IGNORED_SIZE = 1 << 16;
@@ -109,7 +111,7 @@ export class StateSpace {
     for (let node = 0; node < this.#nodeCount; node += 1) {
       const pending = this.#nodes.timersOf(current[node]!);
       if (pending.length === 0) continue;
-      if (counts >> 16 >= timers) this.cutCount += 1;
+      if (counts >> 20 >= timers) this.cutCount += 1;
       else for (const timer of pending) this.#handle(node, timerEvent(timer), added, visit);
     }
     if ((counts & MAX_COUNT) < crashes) for (const node of this.#scope.servers) this.#handle(node, CRASH, 0, visit);
@@ -157,12 +159,13 @@ export class StateSpace {
    */
   #handle(node: NodeId, event: number, added: number, visit: Visit): void {
     const { current, next } = this;
-    const { crashes, operations, messages } = this.#bounds;
+    const { operations, messages } = this.#bounds;
     const nodeCount = this.#nodeCount;
     for (const outcome of this.#nodes.outcomesOf(node, current[node]!, event)) {
       if (event >= 0 && this.#keepsIgnored && hasNoEffect(outcome, current[node]!)) continue;
-      const counts = current[this.#countsAt]! + added + (outcome.crash ? ONE_CRASH : 0);
-      if (outcome.crash && ((counts & MAX_COUNT) > crashes || !this.#scope.servers.includes(node))) continue;
+      const faults = (outcome.survives === undefined ? 0 : ONE_CRASH) + (outcome.error === undefined ? 0 : ONE_ERROR);
+      const counts = current[this.#countsAt]! + added + faults;
+      if (faults > 0 && !this.#allowsFaults(node, counts)) continue;
       let history = current[nodeCount]!;
       if (outcome.historySteps.length > 0) {
         history = this.#histories.continue(history, node, outcome.historySteps);
@@ -188,6 +191,12 @@ export class StateSpace {
         visit(event, node, outcome, added === ONE_DUPLICATE);
       }
     }
+  }
+
+  #allowsFaults(node: NodeId, counts: number): boolean {
+    const { crashes, errors } = this.#bounds;
+    const isWithin = (counts & MAX_COUNT) <= crashes && ((counts >> 16) & MAX_ERRORS) <= errors;
+    return isWithin && this.#scope.servers.includes(node);
   }
 
   /** Fills `#inFlight` with the messages in flight after the current event, and returns their count. */

@@ -55,9 +55,9 @@ export class Symmetry {
 
   /** Returns a signature that must be the same for an outcome and its counterpart with the nodes swapped. */
   #shapeOf(outcome: StepOutcome, nodes?: readonly NodeId[]): string {
-    const { next, historySteps, finding, crash } = outcome;
+    const { next, historySteps, finding, survives, error } = outcome;
     const sent = this.#byReceiver(outcome, nodes).map(({ to, type }) => [to, type]);
-    return encode([sent, this.#nodes.timersOf(next), historySteps, finding?.property, crash]);
+    return encode([sent, this.#nodes.timersOf(next), historySteps, finding?.property, survives, error]);
   }
 
   #byReceiver({ sent }: StepOutcome, nodes?: readonly NodeId[]): { number: number; to: NodeId; type: string }[] {

@@ -1,4 +1,4 @@
-import { always, defineScenario, eventually, program, type Node } from '@barksim/authoring';
+import { always, defineScenario, eventually, program, progress, type Node } from '@barksim/authoring';
 import type { FaultKind, Host, NodeId, NodeProgram, Typed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { explore } from '../src/index.ts';
@@ -85,7 +85,7 @@ it('finds a crash between two writes of one handler', () => {
 });
 
 describe('disk errors', () => {
-  type Reaction = 'throws' | 'exits' | 'ignores writes' | 'ignores syncs' | 'ignores writes in recovery';
+  type Reaction = 'throws' | 'wraps' | 'exits' | 'ignores writes' | 'ignores syncs' | 'ignores writes in recovery';
 
   /** The store saves a value and confirms it to a client. After a restart, it moves the value to another cell. */
   function storeThat(reaction: Reaction, faults: readonly FaultKind[] = ['crash', 'call-fault']) {
@@ -94,6 +94,7 @@ describe('disk errors', () => {
         host.disk.cell(name).write(1);
       } catch (error) {
         if (reaction === 'exits') host.exit(1);
+        if (reaction === 'wraps') throw new Error('cannot save', { cause: error });
         if (!isIgnored) throw error;
       }
     }
@@ -140,16 +141,22 @@ describe('disk errors', () => {
     ['ignores syncs', 'sync disk'],
     ['ignores writes in recovery', 'write moved'],
   ] as const)('expose a program that %s', (reaction, call) => {
-    expect(explore(storeThat(reaction)).report?.plan.faults.at(-1)).toMatchObject({ action: 'fail', call });
+    expect(explore(storeThat(reaction)).report?.plan.faults).toContainEqual(expect.objectContaining({ call }));
   });
 
-  it.each(['throws', 'exits'] as const)('do not expose a program that %s', (reaction) => {
+  it.each(['throws', 'wraps', 'exits'] as const)('do not expose a program that %s', (reaction) => {
     expect(explore(storeThat(reaction)).end).toBe('complete');
   });
 
   it("don't happen if the scenario's faults leave out `call-fault`", () => {
     expect(explore(storeThat('ignores writes', ['crash'])).end).toBe('complete');
   });
+});
+
+it('refuses to skip progress() silently', () => {
+  const options = { name: 'idle', nodes: { node: program({ start: () => ({}) }) }, checks: [progress()] };
+  expect(() => explore(defineScenario(options))).toThrow('it ignores progress()');
+  expect(explore(defineScenario({ ...options, explore: {} })).undecidedStates).toBeUndefined();
 });
 
 it('reports when it stops at the state limit', () => {

@@ -50,6 +50,8 @@ export interface Checker {
   readonly condition?: Pick<Property, 'name' | 'expected'> & { readonly maker: string };
   /** Whether the check needs to see events in order. An exhaustive search only provides states. */
   readonly needsEvents?: boolean;
+  /** Whether the check goes by the times of operations. An exhaustive search has none, so it skips the check. */
+  readonly needsClock?: boolean;
   /** Identifies the check in a run's cache key. Undefined if the check runs user code. */
   readonly cacheKey?: string;
   /** Creates the observer for a run. */

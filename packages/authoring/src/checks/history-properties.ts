@@ -212,6 +212,7 @@ export function progress(options: { readonly within?: Duration } = {}): Check {
   const withinMicros = limitToMicros(within, "progress()'s `within` option");
   return checkOf({
     name: 'clients make progress',
+    needsClock: true,
     isReadyMade: true,
     expected: `each client completes an operation within ${formatMicros(withinMicros)} once no faults remain`,
     isChecked: ({ faultsEndMicros }) => faultsEndMicros + withinMicros,

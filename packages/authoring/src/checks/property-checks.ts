@@ -26,6 +26,7 @@ export function checkerOf(property: Property): Checker {
   const names = {
     propertyNames: [name],
     ...(property.isReadyMade === true && { cacheKey: `${name}: ${property.expected}` }),
+    ...(property.needsClock === true && { needsClock: true }),
     countedAs: property.countedAs,
     countAs: (countedAs: string) => checkerOf({ ...property, countedAs }),
     ...(harm !== undefined && { harms: checkHarms({ [name]: harm }) }),

@@ -34,6 +34,8 @@ export interface Property {
   readonly harm?: Harm;
   /** Whether an invalid history stays invalid as operations are added. If so, the check can also run before the end. */
   readonly isPrefixClosed?: boolean;
+  /** See `Checker.needsClock`. */
+  readonly needsClock?: boolean;
   /** Whether the property runs no user code, so that `name` and `expected` fully identify it. */
   readonly isReadyMade?: boolean;
   /** The data involved in a violation, such as a query's tables. Only used by `at` and `eventually`. */

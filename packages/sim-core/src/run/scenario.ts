@@ -143,6 +143,8 @@ export interface ExploreBounds {
   readonly timers: number;
   /** Maximum number of crashes in a run. */
   readonly crashes: number;
+  /** Maximum number of writes and syncs that fail in a run. */
+  readonly errors: number;
   /** Maximum number of messages that arrive twice in a run. */
   readonly duplicates: number;
   /** Maximum number of operations that clients invoke in a run. */
@@ -161,8 +163,6 @@ export interface ExploreScope {
    * such states.
    */
   readonly losesMessages: boolean;
-  /** Whether a server's write or sync can fail. That counts as one of the crashes in `bounds`. Default: false. */
-  readonly hasDiskErrors?: boolean;
   /** Groups of interchangeable nodes. Default: none. */
   readonly symmetric?: readonly (readonly NodeId[])[];
   /** Whether handlers may read clocks, which are frozen during the search. By default, such handlers are rejected. */

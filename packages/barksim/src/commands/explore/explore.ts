@@ -33,6 +33,7 @@ const BOUND_OPTIONS = {
   messages: boundOption('messages in flight at the same time', 30),
   timers: boundOption('timers that fire in a run', 1_000),
   crashes: boundOption('crashes in a run', 100),
+  errors: boundOption('failed disk writes and syncs in a run', 10),
   duplicates: boundOption('duplicated messages in a run', 100),
   operations: boundOption('client operations in a run', 100),
 } satisfies Record<keyof ExploreBounds, unknown>;

@@ -43,11 +43,12 @@ function describeMethod({ undecidedStates, isSymmetric, stopsClocks }: Explorati
 }
 
 function describeBounds({ bounds, hasOperations, reachesBounds, end }: Exploration): string {
-  const { messages, timers, crashes, duplicates, operations } = bounds;
+  const { messages, timers, crashes, errors, duplicates, operations } = bounds;
   const parts = [
     `${counted(messages, 'message')} in flight`,
     counted(timers, 'timer'),
     crashes === 1 ? '1 crash' : `${crashes || 'no'} crashes`,
+    ...(errors > 0 ? [counted(errors, 'disk error')] : []),
     ...(duplicates > 0 ? [counted(duplicates, 'duplicate')] : []),
     ...(hasOperations ? [counted(operations, 'operation')] : []),
   ].join(', ');
