@@ -299,6 +299,8 @@ export type ServerReport =
       /** Echoed from the master's `registered` reply. */
       readonly acceptedAt: Micros;
       readonly sentAt: Micros;
+      /** The `sentAt` of the last registration or heartbeat that a master has acknowledged. */
+      readonly reportedAt: Micros;
       /** Replicas that have changed since the last acknowledged heartbeat. */
       readonly changed: readonly ReplicaReport[];
       /** Chunks that the server can't report yet, because it is still copying them or saving their version. */

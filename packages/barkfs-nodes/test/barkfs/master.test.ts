@@ -140,11 +140,11 @@ describe('a master', () => {
     settle();
     const master = { ...state, options: { ...state.options, barkfs: OPTIONS } } as MasterNode;
     const chunk = { ...master.machine.chunks.get(1)!, version: 1, settledVersion: 1 };
-    function reportCorruption(server: number, pending: number[] = []): void {
+    function reportCorruption(server: number, pending: number[] = [], reportedAt = host.monotonicMicros): void {
       host.monotonicMicros += 1;
       const { session, acceptedAt } = master.leading.servers.get(server)!;
       const changed = [{ handle: 1, version: 1, digest: 0, corruptBlocks: [0] }];
-      const about = { changed, pending, extend: [], freeBytes: 1e9, diskIsFull: false };
+      const about = { reportedAt, changed, pending, extend: [], freeBytes: 1e9, diskIsFull: false };
       deliver({ type: 'heartbeat', session, acceptedAt, sentAt: host.monotonicMicros, ...about }, server);
       settle();
     }
@@ -153,6 +153,9 @@ describe('a master', () => {
 
     for (const server of SERVERS.toReversed()) reportCorruption(server);
     expect(coordinationOf(master, 1).clone).toBeNull();
+    expect(findLostBlocks(master, chunk, host.monotonicMicros)).toEqual([]);
+    // This heartbeat may have been in flight since before the clone started.
+    reportCorruption(3, [], 0);
     expect(findLostBlocks(master, chunk, host.monotonicMicros)).toEqual([]);
     reportCorruption(3, [1]);
     expect(findLostBlocks(master, chunk, host.monotonicMicros)).toEqual([]);
@@ -219,6 +222,7 @@ describe('a master', () => {
         acceptedAt: session,
         sentAt: host.monotonicMicros,
         changed: [report],
+        reportedAt: 0,
         pending: [],
         extend: [],
         freeBytes: 1e9,
@@ -272,6 +276,7 @@ describe('a master', () => {
         acceptedAt: session,
         sentAt: host.monotonicMicros,
         changed: [],
+        reportedAt: 0,
         pending: [],
         extend: [],
         freeBytes: 0,
@@ -293,6 +298,7 @@ describe('a master', () => {
     expect(deliver(findPrimary(3), CLIENT)).toEqual([]);
 
     const heartbeat = {
+      reportedAt: 0,
       pending: [],
       session,
       acceptedAt: session,

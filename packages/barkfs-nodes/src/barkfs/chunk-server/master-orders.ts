@@ -119,6 +119,7 @@ export function sendHeartbeat({ rules, state, host }: ServerContext): void {
     session: state.session,
     acceptedAt: state.acceptedAt,
     sentAt: now,
+    reportedAt: state.reportedAt,
     changed,
     pending,
     extend,

@@ -45,7 +45,7 @@ export function onHeartbeat(master: Master, message: ReportOf<'heartbeat'>, serv
   }
   if (message.sentAt <= live.newestSentAt) return;
   master.leading.fullyReported.add(server);
-  master.leading.pendingReplicas.set(server, message.pending.slice());
+  recordPending(master, server, message);
   live.newestSentAt = message.sentAt;
   live.heardAt = master.host.clock.monotonic();
   live.freeBytes = message.freeBytes;
@@ -55,6 +55,13 @@ export function onHeartbeat(master: Master, message: ReportOf<'heartbeat'>, serv
   // If the server's disk is full, let its leases expire so that another server can become the primary.
   const extended = live.diskIsFull ? [] : extendLeases(master, message.extend, server);
   sendOrder(master, server, { type: 'heartbeat-reply', sentAt: message.sentAt, extended });
+}
+
+/** Replaces the server's pending replicas, or only adds to them if the heartbeat may predate an abandoned clone. */
+function recordPending({ leading }: Master, server: NodeId, { pending, reportedAt }: ReportOf<'heartbeat'>): void {
+  const { handles = [], abandonedAt = 0 } = leading.pendingReplicas.get(server) ?? {};
+  const kept = reportedAt > abandonedAt ? [] : handles;
+  leading.pendingReplicas.set(server, { handles: [...kept, ...pending], abandonedAt });
 }
 
 function applyReport(master: Master, server: NodeId, sentAt: Micros, report: ReplicaReport): void {

@@ -45,7 +45,7 @@ export function findLostBlocks(master: MasterNode, chunk: ChunkMetadata, now: Mi
   // Knowing as many replicas as the goal proves nothing, because one of them may have replaced the missing server's.
   if (!chunkServers.every((server) => fullyReported.has(server))) return [];
   // A clone may have copied the block before it became corrupt.
-  const isCloning = (server: NodeId): boolean => pendingReplicas.get(server)?.includes(chunk.handle) === true;
+  const isCloning = (server: NodeId): boolean => pendingReplicas.get(server)?.handles.includes(chunk.handle) === true;
   if (coordination.clone !== null || chunkServers.some(isCloning)) return [];
   // Count replicas on dead or unresponsive servers even if they look stale, because their reports may be outdated.
   const isSilent = ({ server }: KnownReplica): boolean => now - servers.get(server)!.heardAt > masterTimeoutMicros;

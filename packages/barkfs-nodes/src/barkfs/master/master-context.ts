@@ -63,9 +63,9 @@ export function sendOrder(master: Master, server: NodeId, order: OrderBody): voi
 }
 
 /** Stops waiting for a chunk's clone. The target isn't told, and may already have all the data that it needs. */
-export function abandonClone({ leading: { pendingReplicas } }: MasterNode, coordination: ChunkCoordination): void {
+export function abandonClone({ leading }: MasterNode, coordination: ChunkCoordination): void {
   const { target } = coordination.clone!;
-  // The target's last heartbeat may be older than the clone.
-  pendingReplicas.set(target, [...(pendingReplicas.get(target) ?? []), coordination.handle]);
+  const handles = [...(leading.pendingReplicas.get(target)?.handles ?? []), coordination.handle];
+  leading.pendingReplicas.set(target, { handles, abandonedAt: leading.servers.get(target)?.newestSentAt ?? 0 });
   coordination.clone = null;
 }

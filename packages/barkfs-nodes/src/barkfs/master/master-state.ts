@@ -43,7 +43,7 @@ export interface LeadingState {
    */
   fullyReported: Set<NodeId>;
   /** The chunks of which each server may have an unreported replica. Dead servers keep their entry. */
-  pendingReplicas: Map<NodeId, readonly ChunkHandle[]>;
+  pendingReplicas: Map<NodeId, PendingReplicas>;
   /** Per-chunk state, created on demand. A removed chunk keeps its entry until its replicas are deleted. */
   coordination: Map<ChunkHandle, ChunkCoordination>;
   /**
@@ -165,6 +165,15 @@ export interface VersionRound {
    */
   phase: 'logging' | 'adopting' | 'committing';
   startedAt: Micros;
+}
+
+export interface PendingReplicas {
+  readonly handles: readonly ChunkHandle[];
+  /**
+   * The server's `newestSentAt` when the master last abandoned one of its clones. A heartbeat may be older than that
+   * clone unless its `reportedAt` is higher.
+   */
+  readonly abandonedAt: Micros;
 }
 
 export interface ActiveClone {
