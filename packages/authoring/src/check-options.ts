@@ -74,7 +74,7 @@ const EXPLORE = s.object<ExploreOptions<string, unknown>>({
   messages: BOUND,
   timers: BOUND,
   crashes: BOUND,
-  errors: BOUND,
+  errors: s.satisfying((bound) => typeof bound === 'number' && bound >= 0 && bound <= 10, 'a number from 0 to 10'),
   duplicates: BOUND,
   operations: BOUND,
 });

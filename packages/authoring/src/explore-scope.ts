@@ -57,7 +57,8 @@ export function exploreScope(
   };
   const cluster = clusterFor({ settings, nodeCounts });
   const { servers } = cluster.faultTargets(faults.on);
-  const hasErrors = faults.allows('call-fault') || faults.allows('write-errors') || faults.allows('sync-fails');
+  // Most programs stop on a disk error, so a `call-fault` only causes one if the scenario survives a kill.
+  const hasErrors = faults.allows('write-errors') || (faults.allows('call-fault') && faults.allowsKills);
   return {
     plan: { settings, nodeCounts, faults: [], isExplored: true },
     bounds: { crashes: faults.allows('crash') ? 1 : 0, errors: hasErrors ? 1 : 0, ...bounds },

@@ -192,7 +192,7 @@ export class NodeStates {
         );
       const run = this.#execute(handled, choices, { failingCall });
       // A node can also crash before the event's first sync completes.
-      const isSyncing = run.settle() && !run.disk.isClean && failingCall === undefined;
+      const isSyncing = run.settle() && !run.disk.isClean;
       if (this.#mayCrash && (isSyncing || handled.event === CRASH)) {
         const writeCount = run.disk.earlier.length;
         for (let keptCount = 0; keptCount <= writeCount; keptCount += 1) {
