@@ -447,7 +447,8 @@ export class SystemCalls {
   rename(from: Path, to: Path): void {
     this.#begin('rename', from, { dest: textOf(to) });
     this.#volume.rename(textOf(from), textOf(to));
-    for (const file of this.#files.values()) if (file.path === textOf(from)) file.path = textOf(to);
+    const number = this.#volume.find('rename', textOf(to), false);
+    for (const file of this.#files.values()) if (file.number === number) file.path = textOf(to);
   }
 
   link(from: Path, to: Path): void {
