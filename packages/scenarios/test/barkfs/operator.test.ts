@@ -1,6 +1,6 @@
 /** Tests the results of operator commands. */
 import { REPLICA_FILE_PREFIX, type ClientOperation } from '@barksim/barkfs-nodes/barkfs';
-import { MILLISECOND, SECOND, type Fault } from '@barksim/sim-core';
+import { MILLISECOND, SECOND, type Fault, type OperationRecord } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
 import type { ScriptStep } from '../../src/barkfs/workload/workload.ts';
 import { perform, results, runScripts, wait } from './script-runs.ts';
@@ -53,6 +53,20 @@ it('replacing a master is idempotent and never changes the number of voters', ()
   expect(report.violations).toEqual([]);
   const done = { done: true };
   expect(results(operations[0])).toEqual([done, done, done, 'EINVAL', 'EINVAL', 'EINVAL']);
+});
+
+it('a replacement stays committed if all masters restart just before the reply arrives', () => {
+  const run = (faults: Fault[]) =>
+    runScripts({
+      scripts: [[perform({ f: 'replace-master', leaving: 0, joining: 2 })]],
+      faults,
+      settings: { masterCount: 3, chunkServerCount: 1, raft: { spareCount: 1 } },
+      durationMicros: 4 * SECOND,
+    });
+  const [{ returnedAtMicros }] = run([]).operations[0] as [OperationRecord];
+  const { operations, report } = run([{ kind: 'restart', nodes: [0, 1, 2], at: returnedAtMicros - 1 }]);
+  expect(operations[0]).toMatchObject([{ outcome: 'ok', returnedAtMicros }]);
+  expect(report.violations).toEqual([]);
 });
 
 it('a backup starts over if the leader is lost partway through', () => {

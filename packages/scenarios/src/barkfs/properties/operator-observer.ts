@@ -36,6 +36,11 @@ interface OperatorObserverState {
   endedSeen: number;
   /** Each client's pending request for a report from the master, such as the list of damaged files. */
   reports: Map<NodeId, WatchedReport>;
+  /**
+   * For each client, the sets of voters that were committed when a master replied to its current command. The masters
+   * may restart, and forget what is committed, before the reply arrives.
+   */
+  committedVoters: Map<NodeId, (readonly NodeId[])[]>;
   /** The latest `verify` operation on each chunk server. */
   verifications: Map<NodeId, WatchedVerification>;
 }
@@ -57,6 +62,8 @@ interface WatchedReport {
   readonly truths: number[];
 }
 
+type Replacement = Extract<ClientOperation, { f: 'replace-master' }>;
+
 interface Context {
   readonly view: WorldView;
   readonly report: Reporter;
@@ -69,12 +76,13 @@ export function operatorObserver(view: WorldView, report: Reporter, options: Bar
     view,
     report,
     options,
-    state: { endedSeen: 0, reports: new Map(), verifications: new Map() },
+    state: { endedSeen: 0, reports: new Map(), committedVoters: new Map(), verifications: new Map() },
   };
   return {
     onSend(from, to, message: BarkfsMessage) {
       if (message.type === 'ask-report') onAskReport(context, from, message.subject);
       else if (message.type === 'report-piece' && message.offset === 0) onReportStarted(context, from, to);
+      else if (message.type === 'operator-result') onOperatorResult(context, to);
       else if (message.type === 'verify-result') onVerifyResult(context, from, message);
     },
     afterEvent() {
@@ -137,7 +145,8 @@ function damagedFiles({ machine, leading }: MasterState): unknown[] {
 function checkOutcome(context: Context, { client, outcome, result, ...record }: OperationRecord): void {
   const { view, report, state } = context;
   const operation: ClientOperation = record.operation;
-  if (operation.f === 'replace-master' && outcome === 'ok') checkReplacement(context, operation);
+  if (operation.f === 'replace-master' && outcome === 'ok') checkReplacement(context, client, operation);
+  state.committedVoters.delete(client);
   if (operation.f !== 'report') return;
   const watched = state.reports.get(client);
   state.reports.delete(client);
@@ -147,19 +156,27 @@ function checkOutcome(context: Context, { client, outcome, result, ...record }: 
   report.violation(REPORTS_TRUE, expected, `${view.nameOf(client)} got a different report`, [client]);
 }
 
+function newestMaster(context: Context): MasterState {
+  return masterStates(context).reduce((best, state) => (state.commitIndex > best.commitIndex ? state : best));
+}
+
+function onOperatorResult(context: Context, client: NodeId): void {
+  const { configurations, commitIndex } = newestMaster(context);
+  const committed = configurations
+    .filter(({ index, configuration }) => index <= commitIndex && !isJoint(configuration))
+    .map(({ configuration }) => configuration.voters.slice());
+  const { committedVoters } = context.state;
+  committedVoters.set(client, [...(committedVoters.get(client) ?? []), ...committed]);
+}
+
 /** Checks that Raft has committed the replacement of master `leaving`, so that the operator can safely shut it down. */
-function checkReplacement(context: Context, { leaving, joining }: { leaving: NodeId; joining: NodeId }): void {
-  const { view, report } = context;
-  const newest = masterStates(context).reduce((best, state) => (state.commitIndex > best.commitIndex ? state : best));
-  const isReplaced = newest.configurations.some(({ index, configuration }) => {
-    const { voters } = configuration;
-    return (
-      index <= newest.commitIndex && !isJoint(configuration) && voters.includes(joining) && !voters.includes(leaving)
-    );
-  });
-  if (isReplaced) return;
+function checkReplacement(context: Context, client: NodeId, { leaving, joining }: Replacement): void {
+  const { view, report, state } = context;
+  if (state.committedVoters.get(client)?.some((voters) => voters.includes(joining) && !voters.includes(leaving)))
+    return;
   const expected = `a committed configuration replaces voter ${view.nameOf(leaving)} with ${view.nameOf(joining)}`;
-  report.violation(REPLACEMENT_COMMITTED, expected, formatConfiguration(newest.configuration), [leaving, joining]);
+  const seen = formatConfiguration(newestMaster(context).configuration);
+  report.violation(REPLACEMENT_COMMITTED, expected, seen, [leaving, joining]);
 }
 
 function onVerifyResult(context: Context, server: NodeId, { replicasLeft, corruptReplicas }: VerifyResult): void {
