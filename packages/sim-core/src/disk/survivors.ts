@@ -65,10 +65,17 @@ function drawMetadata(changes: readonly Change[], stream: RandomStream): Surviva
 
 function drawSubset(changes: readonly Change[], stream: RandomStream): Survival[] {
   const journalEnd = stream.int(0, changes.length);
+  // Half of the time, only one write is at risk, as in ALICE. That's the hardest case for a recovery to notice.
+  const dataPositions = [...changes.keys()].filter((position) => changes[position]!.type === 'file-data');
+  const victim = dataPositions.length > 1 && stream.chance(500_000) ? stream.pick(dataPositions) : undefined;
+  const drawData = (position: number): Survival => {
+    if (victim === undefined) return stream.pick(ANY_SECTORS);
+    return position === victim ? stream.pick<Survival>([LOST, TORN]) : KEPT;
+  };
   // Data that was written after a truncation goes to new blocks, so it can't appear among the truncated data.
   const untruncatedFiles = new Set<unknown>();
   return changes.map(({ type, file }, position) => {
-    if (type === 'file-data') return untruncatedFiles.has(file) ? LOST : stream.pick(ANY_SECTORS);
+    if (type === 'file-data') return untruncatedFiles.has(file) ? LOST : drawData(position);
     if (position < journalEnd) return KEPT;
     if (type === 'removal' || type === 'resize') untruncatedFiles.add(file);
     return LOST;
