@@ -91,7 +91,7 @@ describe.each<BarkfsOptions['consistency']>(['paper', 'strict'])('with %s reads'
     expect(operations.at(-1)!.result).toMatchObject({ data: 'bbbb' });
   });
 
-  it('reads of a lost block fail immediately, while other reads succeed', () => {
+  it('reads of a lost block fail once its clone has timed out, while other reads succeed', () => {
     const write = perform({ f: 'write', path: '/a', offset: 0, data: 'woof' });
     const stat = perform({ f: 'stat', path: '/a' });
     const operations = run(
@@ -106,7 +106,7 @@ describe.each<BarkfsOptions['consistency']>(['paper', 'strict'])('with %s reads'
       'EIO',
       { report: [{ path: '/a', damage: 'lost' }] },
     ]);
-    expect(Math.max(...operations.map(durationOf))).toBeLessThan(SECOND);
+    expect(Math.max(...operations.map(durationOf))).toBeLessThan(2 * SECOND);
   });
 
   it('a read waits for a crashed server that has the block', () => {

@@ -9,7 +9,7 @@ function outcomes(
   survives: Survivors,
   write: (disk: SimDisk) => void,
   read: (disk: SimDisk) => unknown,
-  seeds = 60,
+  seeds = 200,
 ): unknown[] {
   const seen = new Map<string, unknown>();
   for (let seed = 0; seed < seeds; seed += 1) {
@@ -122,7 +122,8 @@ describe('a power loss', () => {
     expect([...fates].toSorted()).toEqual(['new', 'old']);
   });
 
-  const readText = (disk: SimDisk): string => Buffer.from(disk.file('data').read(0, 9)).toString();
+  /** Leaves out the zeros in which a file that grew may end. */
+  const readText = (disk: SimDisk): string => Buffer.from(disk.file('data').read(0, 9)).toString().replace(/\0+$/, '');
 
   it('never keeps a write without the earlier writes to its sector', () => {
     const write = (disk: SimDisk): void => {
@@ -174,7 +175,7 @@ describe('what survives a power loss', () => {
     ['everything', ['XYZ']],
     ['prefix', ['X', 'XY', 'o']],
     ['metadata', ['o', 'o..']],
-    ['subset', ['X', 'X.Z', 'XY', 'XYZ', 'o', 'o.Z', 'oY', 'oYZ']],
+    ['subset', ['X', 'X..', 'X.Z', 'XY', 'XY.', 'XYZ', 'o', 'o.', 'o..', 'o.Z', 'oY', 'oY.', 'oYZ']],
   ])('with %s, a file holds one of %j', (survives, expected) => {
     const write = (disk: SimDisk): void => {
       writeSectors(disk, 0, 'o');
@@ -182,7 +183,7 @@ describe('what survives a power loss', () => {
       writeSectors(disk, 0, 'XY');
       writeSectors(disk, 2, 'Z');
     };
-    expect(outcomes(survives, write, readSectors, 200)).toEqual(expected);
+    expect(outcomes(survives, write, readSectors, 2_000)).toEqual(expected);
   });
 
   it.each(SURVIVORS.filter((survives) => survives !== 'unordered'))(
@@ -201,7 +202,7 @@ describe('what survives a power loss', () => {
 
   it.each<[Survivors, string[]]>([
     ['metadata', ['-/', 'X/', 'X/.']],
-    ['subset', ['-/', 'X/', 'X/Y']],
+    ['subset', ['-/', 'X/', 'X/.', 'X/Y']],
   ])('with %s, nothing after a barrier survives without all the writes before it', (survives, expected) => {
     const write = (disk: SimDisk): void => {
       writeSectors(disk, 0, '-');
@@ -221,7 +222,7 @@ describe('what survives a power loss', () => {
       disk.file('data').truncate(512);
       writeSectors(disk, 1, 'X');
     };
-    expect(outcomes('subset', write, readSectors)).toEqual(['o', 'oX', 'ooo']);
+    expect(outcomes('subset', write, readSectors)).toEqual(['o', 'o.', 'oX', 'ooo']);
   });
 });
 
