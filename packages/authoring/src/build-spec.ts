@@ -105,6 +105,7 @@ export class SpecBuilder {
       ),
       network: definition.networkFor(plan),
       disk: forRun(disk, settings),
+      hasOrderedWrites: definition.faults.hasOrderedWrites,
       budget: forRun(definition.faultOptions.budget, settings) ?? definition.faults.budget(servers.flat()),
       roles: cluster.roles(definition.rolesFor(plan), settings, definition.locate),
       ...(checkers.some(({ observe }) => observe !== undefined) && {

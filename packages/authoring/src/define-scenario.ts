@@ -21,7 +21,7 @@ import type { RunRules } from './checks/property.ts';
 import type { Cluster } from './cluster.ts';
 import { ALL_CHECKS, Definition, type Sample } from './definition.ts';
 import { drawPlan, drawWithoutFaults, withLiveness } from './plans/draw-plan.ts';
-import { checkExplorable, exploreScope } from './explore-scope.ts';
+import { exploreScope, listIgnored } from './explore-scope.ts';
 import type { Groups } from './groups.ts';
 import { PROFILING_SEED, runProfiling, type ProfilingSetup } from './profiling-run.ts';
 import { allowsBranches, roundScopeOf, survivorsOf } from './plans/round-scope.ts';
@@ -160,9 +160,9 @@ function describe(definition: Definition): Scenario {
     },
     exploreScope: () =>
       checkArguments(locate, () => {
-        checkExplorable(definition.options, definition.faultOptions, sample().checks, sample().cluster);
+        const ignored = listIgnored(definition.options, definition.faultOptions, sample().checks, sample().cluster);
         const scope = exploreScope(explore ?? {}, sample().plan.settings, definition.clusterFor, faults);
-        return { ...scope, losesMessages: mayLose || faults.losesMessages };
+        return { ...scope, ignored, losesMessages: mayLose || faults.losesMessages };
       }),
     earliestEndMicros: (plan) => earliestEndOf(definition, builder, plan),
     get plannedEndMicros() {

@@ -6,6 +6,8 @@ import type { FaultOptions } from './faults.ts';
 import type { FaultPlan } from './random-faults/fault-plan.ts';
 import type { ScenarioOptions } from './scenario-options.ts';
 
+const DISK_ERRORS = ['write-errors', 'disk-full', 'sync-fails'] as const;
+
 /** The cluster size and limits for `barksim explore`. Keep them small: most bugs need only a few nodes and events. */
 export interface ExploreOptions<Name extends string, Views> extends Partial<ExploreBounds> {
   /** The number of nodes in each group. Default: at most three per server group and two per client group. */
@@ -20,23 +22,27 @@ export interface ExploreOptions<Name extends string, Views> extends Partial<Expl
   readonly stopClocks?: boolean;
 }
 
-/** Throws ContractError if an exhaustive search would ignore part of the scenario. */
-export function checkExplorable(
+/** Returns the parts of the scenario that an exhaustive search ignores. Throws ContractError unless it may. */
+export function listIgnored(
   { explore }: ScenarioOptions<any, any>,
   { draw }: FaultOptions,
   { checkers }: CheckList,
   { nodeKinds }: Cluster,
-): void {
+): string[] {
   const refuse = (reason: string): never => {
     throw new ContractError(reason);
   };
   if (!nodeKinds.every(({ canCheckpoint }) => canCheckpoint)) refuse('all nodes must be state machines');
   if (checkers.some(({ needsEvents }) => needsEvents))
     refuse('observer() needs events, but the search only visits states; use always() instead');
-  if (draw !== undefined && explore === undefined)
-    refuse('the search ignores `faults.draw`; add `explore: {}` to the scenario to explore it without those faults');
-  if (checkers.some(({ needsClock, phase }) => needsClock === true || phase !== undefined) && explore === undefined)
-    refuse('the search has no clock, so it ignores progress() and liveness(); add `explore: {}` to go on without them');
+  const ignored = [
+    ...(checkers.some(({ needsClock }) => needsClock === true) ? ['progress()'] : []),
+    ...(checkers.some(({ phase }) => phase !== undefined) ? ['liveness()'] : []),
+    ...(draw === undefined ? [] : ['`faults.draw`']),
+  ];
+  if (ignored.length > 0 && explore === undefined)
+    refuse(`the search has no clock, so it ignores ${ignored.join(' and ')}; add \`explore: {}\` to accept that`);
+  return ignored;
 }
 
 /**
@@ -48,7 +54,7 @@ export function exploreScope(
   settings: unknown,
   clusterFor: ClusterFor,
   faults: FaultPlan,
-): Omit<ExploreScope, 'losesMessages'> {
+): Omit<ExploreScope, 'losesMessages' | 'ignored'> {
   const whole = clusterFor({ settings });
   const nodeCounts = {
     ...whole.countsOfAtMost(2, 'clients'),
@@ -58,7 +64,8 @@ export function exploreScope(
   const cluster = clusterFor({ settings, nodeCounts });
   const { servers } = cluster.faultTargets(faults.on);
   // Most programs stop on a disk error, so a `call-fault` only causes one if the scenario survives a kill.
-  const hasErrors = faults.allows('write-errors') || (faults.allows('call-fault') && faults.allowsKills);
+  const hasErrors =
+    DISK_ERRORS.some((kind) => faults.allows(kind)) || (faults.allows('call-fault') && faults.allowsKills);
   return {
     plan: { settings, nodeCounts, faults: [], isExplored: true },
     bounds: { crashes: faults.allows('crash') ? 1 : 0, errors: hasErrors ? 1 : 0, ...bounds },

@@ -38,7 +38,7 @@ export interface FaultOptions<Name extends string = string, Views = any, Setting
   readonly atMost?: FaultLimits;
   /**
    * Declares that the file system saves writes in the order in which they were made. Random power losses then only keep
-   * the oldest unsynced writes, instead of any of them. Default: false.
+   * the oldest unsynced writes, and saving a directory change also saves all earlier ones. Default: false.
    */
   readonly orderedWrites?: boolean;
   /** The protocol's timeouts, which are used to choose fault durations. Default: measured in a run without faults. */

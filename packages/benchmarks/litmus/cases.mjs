@@ -58,6 +58,15 @@ export const CASES = [
     twin: { save: SAFE_REPLACE },
   },
   {
+    name: 'disk/other-file-sync',
+    mistake: 'relies on the sync of another new file to save its rename, as ext4 happens to do',
+    source: ALICE,
+    kinds: PROCESSES,
+    both: { recover: 'only-record current' },
+    buggy: { save: 'overwrite next; fsync next; rename next current; overwrite mark; fsync mark; rename mark done' },
+    twin: { save: SAFE_REPLACE },
+  },
+  {
     name: 'disk/only-directory-sync',
     mistake: 'syncs the directory, but never the file',
     source: 'fsync(2)',

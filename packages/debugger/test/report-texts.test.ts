@@ -7,7 +7,7 @@ it.each<[object, string]>([
   [{ type: 'entry', from: null, to: '/app/a' }, 'the creation of a'],
   [{ type: 'entry', from: 'a', to: null }, 'the deletion of a'],
   [{ type: 'resize', bytes: 4 }, 'the resizing of a to 4 bytes'],
-  [{ type: 'write', bytes: 4, isTorn: true }, 'part of 4 bytes of a'],
+  [{ type: 'write', offset: 512, bytes: 4, isTorn: true }, '4 bytes of a at offset 512, which tears a write'],
   [{ type: 'records', first: 2, last: 2 }, 'record 2 of log a'],
   [{ type: 'removal', first: 2, last: 3 }, 'the removal of records 2 to 3 of log a'],
   [{ type: 'cell', before: 2, after: 1 }, 'cell a reverts from 2 to 1'],
@@ -21,13 +21,15 @@ it.each<[object, string]>([
 
 it("lists a Linux program's last file operations", () => {
   const lastCalls = [
-    { syscall: 'write', path: 'next', bytes: 4, error: 'short' },
+    { syscall: 'write', path: 'next', bytes: 4, offset: 8, error: 'short' },
+    { syscall: 'truncate', path: 'next', length: 8 },
     { syscall: 'rename', path: 'next', dest: 'log' },
     { syscall: 'fsync', path: '/data', error: 'unfinished' },
   ] as const;
   expect(describeLostWrites({ writes: [], lastCalls })).toBe(
     'stops after these file operations: ' +
-      'write 4 bytes to next (cut short), rename next to log, fsync /data (unfinished)',
+      'write 4 bytes to next at offset 8 (cut short), truncate next to 8 bytes, ' +
+      'rename next to log, fsync /data (unfinished)',
   );
 });
 

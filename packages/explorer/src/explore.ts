@@ -20,6 +20,8 @@ export interface Exploration extends SearchResult {
   readonly isSymmetric: boolean;
   /** Whether handlers were allowed to depend on their clocks, which are frozen during the search. */
   readonly stopsClocks: boolean;
+  /** The scenario's checks and options that the search has ignored, such as `progress()`. */
+  readonly ignored: readonly string[];
   /**
    * An ordinary run that reproduces the violation. Undefined if no violation was found, or if it only occurs under the
    * search's simplifications, such as frozen clocks.
@@ -60,5 +62,6 @@ export function* exploreInSteps(
   const search = new Search(scenario, { ...scope, symmetric }, bounds, bug);
   const result = yield* search.run(maxStates, (suspected) => confirm(suspected) !== undefined);
   const report = result.violation && confirm(result.violation);
-  return { ...result, bounds, isSymmetric: symmetric.length > 0, stopsClocks: scope.stopsClocks === true, report };
+  const { stopsClocks = false, ignored = [] } = scope;
+  return { ...result, bounds, isSymmetric: symmetric.length > 0, stopsClocks, ignored, report };
 }

@@ -18,6 +18,7 @@ import {
 import { Choices } from './choices.ts';
 import { NodeRun, type StepViolation, type NodeSnapshot, type HistoryStep } from './node-run.ts';
 import { encode } from './plain-data.ts';
+import type { FailingCall } from './search-disk.ts';
 
 /** The state of a node before it has booted. */
 export const UNBOOTED = 0;
@@ -54,7 +55,13 @@ export interface StepFaults {
   /** Set if the node crashed, either in a crash event or while the event's writes were still unsynced. */
   readonly survives?: Survivors | undefined;
   /** Set if the event's Nth call of this kind failed. If that stopped the program, it was restarted. */
-  readonly error?: { readonly call: string; readonly occurrence: number; readonly isRestarted: boolean } | undefined;
+  readonly error?: StepError | undefined;
+}
+
+interface StepError extends Pick<FailingCall, 'code'> {
+  readonly call: string;
+  readonly occurrence: number;
+  readonly isRestarted: boolean;
 }
 
 export interface KnownMessage {
@@ -74,7 +81,7 @@ export interface NodeEvent {
 /** How one execution of a handler differs from the usual one. */
 interface Conditions {
   readonly nowMicros?: Micros;
-  readonly failingCall?: number | undefined;
+  readonly failingCall?: FailingCall | undefined;
 }
 
 /** Called once for each combination of node state and event, after the handler has run. */
@@ -175,14 +182,16 @@ export class NodeStates {
     }
     // As in a normal run, faults start after the first boot.
     const hasErrors = this.#mayFail && handled.event !== BOOT;
-    for (let failingCall = 0; hasErrors && failingCall < callCount; failingCall += 1)
-      for (const { run, survives } of this.#runAllChoices(handled, failingCall))
-        if (run.disk.hasFailed) add(run, { survives, error: recoverFromError(run) });
+    // `EIO` comes first, so `ENOSPC` only adds the outcomes in which a program tells the two apart.
+    for (const code of hasErrors ? (['EIO', 'ENOSPC'] as const) : [])
+      for (let position = 0; position < callCount; position += 1)
+        for (const { run, survives } of this.#runAllChoices(handled, { position, code }))
+          if (run.disk.hasFailed) add(run, { survives, error: recoverFromError(run) });
     return [...outcomes.values()];
   }
 
   /** Runs an event with each combination of random choices, and with each power loss that can interrupt it. */
-  *#runAllChoices(handled: NodeEvent, failingCall?: number): Generator<{ run: NodeRun; survives?: Survivors }> {
+  *#runAllChoices(handled: NodeEvent, failingCall?: FailingCall): Generator<{ run: NodeRun; survives?: Survivors }> {
     const choices = new Choices();
     do {
       if (choices.combinations > MAX_COMBINATIONS)
@@ -310,12 +319,13 @@ function endAllSyncs(run: NodeRun): void {
 /** Restarts the program if its failed call has stopped it. Returns a description of that call. */
 function recoverFromError(run: NodeRun): StepFaults['error'] {
   const { disk, hasStopped } = run;
-  const calls = disk.calls.slice(0, disk.failingCall! + 1);
+  const { position, code } = disk.failingCall!;
+  const calls = disk.calls.slice(0, position + 1);
   const call = calls.at(-1)!;
   disk.failingCall = undefined;
   if (hasStopped) run.restart();
   endAllSyncs(run);
-  return { call, occurrence: calls.filter((each) => each === call).length, isRestarted: hasStopped };
+  return { call, code, occurrence: calls.filter((each) => each === call).length, isRestarted: hasStopped };
 }
 
 function survivorsOf(keptCount: number, writeCount: number): Survivors {

@@ -20,6 +20,13 @@ interface LogData {
   records: unknown[];
 }
 
+export interface FailingCall {
+  /** The call's position in `SearchDisk.calls`. */
+  readonly position: number;
+  /** A sync only fails with `EIO`. */
+  readonly code: 'EIO' | 'ENOSPC';
+}
+
 export class SearchDisk implements Disk {
   /** The contents as the program reads them. */
   data: DiskData;
@@ -29,8 +36,7 @@ export class SearchDisk implements Disk {
   isSyncing = false;
   /** The kinds of the writes and syncs so far, as a `call-fault` names them. */
   readonly calls: string[] = [];
-  /** The position in `calls` of the one that fails, if any. */
-  failingCall: number | undefined;
+  failingCall: FailingCall | undefined;
 
   constructor(data: DiskData = { logs: {}, cells: {} }, earlier: readonly DiskData[] = []) {
     this.data = data;
@@ -60,12 +66,12 @@ export class SearchDisk implements Disk {
   }
 
   get hasFailed(): boolean {
-    return this.failingCall !== undefined && this.failingCall < this.calls.length;
+    return this.failingCall !== undefined && this.failingCall.position < this.calls.length;
   }
 
   /** Records a call, and returns whether it fails. */
   fails(kind: string): boolean {
-    return this.calls.push(kind) - 1 === this.failingCall;
+    return this.calls.push(kind) - 1 === this.failingCall?.position;
   }
 
   /** Undoes the unsynced writes in place, because the program may still hold its logs and cells. */
@@ -78,7 +84,7 @@ export class SearchDisk implements Disk {
   }
 
   #beforeWrite(method: DiskMethod, name: string): void {
-    if (this.fails(diskCallOf(method, name).kind)) throw new DiskError('EIO', 'write', name);
+    if (this.fails(diskCallOf(method, name).kind)) throw new DiskError(this.failingCall!.code, 'write', name);
     this.earlier.push(copyOf(this.data));
   }
 

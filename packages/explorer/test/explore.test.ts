@@ -85,7 +85,14 @@ it('finds a crash between two writes of one handler', () => {
 });
 
 describe('disk errors', () => {
-  type Reaction = 'throws' | 'wraps' | 'exits' | 'ignores writes' | 'ignores syncs' | 'ignores writes in recovery';
+  type Reaction =
+    | 'throws'
+    | 'wraps'
+    | 'exits'
+    | 'ignores writes'
+    | 'ignores syncs'
+    | 'ignores writes in recovery'
+    | 'ignores a full disk';
 
   /** The store saves a value and confirms it to a client. After a restart, it moves the value to another cell. */
   function storeThat(reaction: Reaction, faults: readonly FaultKind[] = ['crash', 'call-fault']) {
@@ -95,6 +102,7 @@ describe('disk errors', () => {
       } catch (error) {
         if (reaction === 'exits') host.exit(1);
         if (reaction === 'wraps') throw new Error('cannot save', { cause: error });
+        if (reaction === 'ignores a full disk' && (error as DiskError).code === 'ENOSPC') return;
         if (!isIgnored) throw error;
       }
     }
@@ -148,6 +156,11 @@ describe('disk errors', () => {
     expect(explore(storeThat(reaction)).end).toBe('complete');
   });
 
+  it.each(['call-fault', 'disk-full'] as const)('include ENOSPC, with `%s`', (kind) => {
+    const { report } = explore(storeThat('ignores a full disk', ['crash', kind]));
+    expect(report?.plan.faults).toContainEqual(expect.objectContaining({ action: 'cut-write' }));
+  });
+
   it("don't happen if the scenario's faults leave out `call-fault`", () => {
     expect(explore(storeThat('ignores writes', ['crash'])).end).toBe('complete');
   });
@@ -156,7 +169,8 @@ describe('disk errors', () => {
 it('refuses to skip progress() silently', () => {
   const options = { name: 'idle', nodes: { node: program({ start: () => ({}) }) }, checks: [progress()] };
   expect(() => explore(defineScenario(options))).toThrow('it ignores progress()');
-  expect(explore(defineScenario({ ...options, explore: {} })).undecidedStates).toBeUndefined();
+  const { undecidedStates, ignored } = explore(defineScenario({ ...options, explore: {} }));
+  expect([undecidedStates, ignored]).toEqual([undefined, ['progress()']]);
 });
 
 it('reports when it stops at the state limit', () => {

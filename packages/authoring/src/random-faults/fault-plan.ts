@@ -88,7 +88,6 @@ export class FaultPlan {
     if (!this.isDrawn && except.length > 0) throw needsKinds('faults.except');
     if (!this.isDrawn && timeouts !== undefined) throw needsKinds('faults.timeouts');
     this.hasOrderedWrites = options.orderedWrites ?? false;
-    if (!this.isDrawn && this.hasOrderedWrites) throw needsKinds('faults.orderedWrites');
     this.#except = except;
     this.fixed = listed?.filter((kind) => typeof kind === 'object') ?? [];
     this.#limits = atMost;

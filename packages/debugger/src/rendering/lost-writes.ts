@@ -1,6 +1,6 @@
 /** Describes the writes that a state machine or real server lost in a power failure. */
 import { groupBy } from '@barksim/checkers/internal';
-import type { LostWrite, LostWritesFact } from '@barksim/sim-core';
+import { counted, grouped, type LostWrite, type LostWritesFact } from '@barksim/sim-core';
 import { describeFileCall } from '@barksim/sim-core/internal';
 import { changesBetween } from './short-texts.ts';
 import { describeEntryChange } from './file-text.ts';
@@ -9,7 +9,7 @@ import { describeValue } from './short-values.ts';
 
 const MAX_PARTS = 3;
 
-/** Returns text such as `loses unsynced writes: 12 bytes of wal`. Repeated writes to a file are combined. */
+/** Returns text such as `loses unsynced writes: 12 bytes of wal at offset 40`. A file's ranges are combined. */
 export function describeLostWrites({ writes, lastCalls }: Omit<LostWritesFact, 'type'>): string {
   const calls = `these file operations: ${lastCalls?.map(describeFileCall).join(', ')}`;
   if (writes.length === 0 && lastCalls !== undefined) return `stops after ${calls}`;
@@ -18,18 +18,25 @@ export function describeLostWrites({ writes, lastCalls }: Omit<LostWritesFact, '
   return lastCalls === undefined ? loss : `${loss}. It stopped after ${calls}`;
 }
 
+/** Returns text such as `1024 bytes of wal (512 at offset 0, 512 at offset 2048)`. */
 function describeAlike(writes: readonly LostWrite[]): string {
-  const ofData = writes.filter((write) => write.type === 'write');
-  if (ofData.length < 2) return describeWrite(writes.at(-1)!);
-  const bytes = ofData.reduce((sum, write) => sum + write.bytes, 0);
-  const isTorn = ofData.some((write) => write.isTorn);
-  return `${describeWrite({ ...ofData[0]!, bytes, isTorn })} in ${ofData.length} writes`;
+  const ranges = writes.filter((write) => write.type === 'write');
+  if (ranges.length < 2) return describeWrite(writes.at(-1)!);
+  const total = ranges.reduce((sum, { bytes }) => sum + bytes, 0);
+  const parts = ranges.slice(0, MAX_PARTS).map(({ bytes, offset }) => `${grouped(bytes)} at offset ${grouped(offset)}`);
+  if (ranges.length > MAX_PARTS) parts.push('...');
+  return `${counted(total, 'byte')} of ${ranges[0]!.name} (${parts.join(', ')})${describeTear(ranges)}`;
+}
+
+function describeTear(ranges: readonly { readonly isTorn?: boolean }[]): string {
+  return ranges.some(({ isTorn }) => isTorn === true) ? ', which tears a write' : '';
 }
 
 function describeWrite(write: LostWrite): string {
   if (write.type === 'entry') return describeEntryChange(write);
-  if (write.type === 'resize') return `the resizing of ${write.name} to ${write.bytes} bytes`;
-  if (write.type === 'write') return `${write.isTorn ? 'part of ' : ''}${write.bytes} bytes of ${write.name}`;
+  if (write.type === 'resize') return `the resizing of ${write.name} to ${counted(write.bytes, 'byte')}`;
+  if (write.type === 'write')
+    return `${counted(write.bytes, 'byte')} of ${write.name} at offset ${grouped(write.offset)}${describeTear([write])}`;
   if ('first' in write) {
     const { type, name, first, last } = write;
     const records = first === last ? `record ${first}` : `records ${first} to ${last}`;

@@ -15,10 +15,6 @@ export interface Inode extends FileTimes {
   readonly createdMillis: number;
   /** The path that a symbolic link points to. */
   readonly target?: string;
-  /** The `version` of the table in which the inode's names or attributes, or a directory's entries, last changed. */
-  readonly changedInVersion?: number;
-  /** The `version` of the table in which a file got its first name. */
-  readonly createdInVersion?: number;
 }
 
 /** The file system's metadata, stored as one atomic value. */

@@ -3,7 +3,7 @@
  * to survive a power loss once they have been synced.
  *
  * All directory entries are stored in a single value on disk, called a cell. Cell writes are atomic, so renames are
- * too, and directory changes become durable in order. `docs/reference/disk-contract.md` has the rules.
+ * too. `entry-journal.ts` decides which changes a sync saves, and `docs/reference/disk-contract.md` has the rules.
  *
  * The disk is a copy-on-write overlay on top of the project's real files (see `project.ts`).
  */
@@ -16,6 +16,7 @@ import type { Guest } from '../guest/guest.ts';
 import { WORKING_DIRECTORY } from '../guest/project.ts';
 import { memoize } from '../memoize.ts';
 import { isInside } from '../paths/paths.ts';
+import { journalOf, type EntryChange } from './entry-journal.ts';
 import { describeChange, findChangedEntries, type FileChange } from './file-changes.ts';
 import {
   fileOfInode,
@@ -35,6 +36,9 @@ interface Place {
   readonly path: string;
   readonly inode: number | undefined;
 }
+
+/** What a change to the metadata is about. */
+type Subject = Pick<EntryChange, 'inodes' | 'paths'>;
 
 /** `fsync` and `O_SYNC` ask for a `full` sync, and `fdatasync` and `O_DSYNC` for a `data` sync. */
 export type SyncKind = 'full' | 'data';
@@ -148,18 +152,24 @@ export class Volume {
     return this.#use(syscall, name, (disk) => disk.cell<Table>(TABLE_CELL).read() ?? this.#firstTable);
   }
 
-  /** Saves the metadata. A sync of any of the `changed` inodes will cover this version of it. */
-  #save(syscall: string, name: string, table: Table, changed: readonly number[] = []): void {
-    const version = table.version + 1;
+  /** Saves the metadata, along with the times of the latest writes, and tells the watchers. */
+  #save(syscall: string, name: string, table: Table, subject: Subject): void {
     const inodes = { ...table.inodes };
-    for (const inode of changed) if (inode in inodes) inodes[inode] = { ...inodes[inode]!, changedInVersion: version };
     for (const [inode, modifiedMillis] of this.#shared.writtenMillis)
       if (inodes[inode] !== undefined)
         inodes[inode] = { ...inodes[inode], modifiedMillis, changedMillis: modifiedMillis };
-    const { names } = this.#table(syscall, name);
-    this.#use(syscall, name, (disk) => disk.cell<Table>(TABLE_CELL).write({ ...table, version, inodes }));
+    const before = this.#table(syscall, name);
+    this.#use(syscall, name, (disk) => this.#writeTable(disk, before, { ...table, inodes }, subject));
     this.#shared.writtenMillis.clear();
-    if (this.#shared.listeners.size > 0 && names !== table.names) this.#report(findChangedEntries(names, table.names));
+    if (this.#shared.listeners.size > 0 && before.names !== table.names)
+      this.#report(findChangedEntries(before.names, table.names));
+  }
+
+  #writeTable(disk: Disk, before: Table, table: Table, { inodes, paths }: Subject): void {
+    const after = { ...table, version: before.version + 1 };
+    disk.cell<Table>(TABLE_CELL).write(after);
+    const directories = paths.map((each) => before.names[path.posix.dirname(each)]!);
+    journalOf(this.#pageCache).add({ before, after, inodes, paths, directories });
   }
 
   /** Deletes an inode from the table if its last link has been removed. */
@@ -245,14 +255,9 @@ export class Volume {
         this.#pageCache.writeBackFile(fileOfInode(copy));
         disk.barrier();
       }
-      const version = table.version + 1;
-      disk.cell<Table>(TABLE_CELL).write({
-        ...table,
-        version,
-        nextInode: copy + 1,
-        inodes: { ...table.inodes, [copy]: { ...original, changedInVersion: version, createdInVersion: version } },
-        names: { ...table.names, [file]: copy },
-      });
+      const inodes = { ...table.inodes, [copy]: original };
+      const withCopy = { ...table, nextInode: copy + 1, inodes, names: { ...table.names, [file]: copy } };
+      this.#writeTable(disk, table, withCopy, { inodes: [copy], paths: [file] });
     });
     return copy;
   }
@@ -266,7 +271,8 @@ export class Volume {
     this.own(syscall, file, false);
     for (const child of project.list(file)) this.#detach(syscall, `${file}/${child}`);
     const table = this.#table(syscall, name);
-    this.#save(syscall, name, { ...table, removed: [...(table.removed ?? []), file] });
+    const removed = [...(table.removed ?? []), file];
+    this.#save(syscall, name, { ...table, removed }, { inodes: [], paths: [file] });
   }
 
   /** Makes the parent directory writable if it is one of the project's real directories. */
@@ -324,9 +330,14 @@ export class Volume {
     this.#checkParent(syscall, name, place.path, table);
     const inode = { type, mode, ...timesAt(this.#nowMillis()), ...(target === undefined ? {} : { target }) };
     const number = this.#findFreeInode(syscall, name, table);
-    const inodes = { ...table.inodes, [number]: { ...inode, createdInVersion: table.version + 1 } };
+    const inodes = { ...table.inodes, [number]: inode };
     const names = { ...table.names, [place.path]: number };
-    this.#save(syscall, name, { ...table, nextInode: number + 1, inodes, names }, [number, parentOf(place, table)]);
+    this.#save(
+      syscall,
+      name,
+      { ...table, nextInode: number + 1, inodes, names },
+      { inodes: [number], paths: [place.path] },
+    );
     return number;
   }
 
@@ -349,10 +360,8 @@ export class Volume {
     if (table.inodes[inode]?.type === 'directory') throw fileError('EPERM', 'link', { path: from, dest: to });
     if (target.inode !== undefined) throw fileError('EEXIST', 'link', { path: from, dest: to });
     this.#checkParent('link', to, target.path, table);
-    this.#save('link', from, { ...table, names: { ...table.names, [target.path]: inode } }, [
-      inode,
-      parentOf(target, table),
-    ]);
+    const names = { ...table.names, [target.path]: inode };
+    this.#save('link', from, { ...table, names }, { inodes: [inode], paths: [target.path] });
   }
 
   rename(from: string, to: string): void {
@@ -381,8 +390,9 @@ export class Volume {
       if (isMoved) names[target.path + name.slice(source.path.length)] = inode;
       else if (name !== target.path) names[name] = inode;
     }
-    const changed = [source.inode, parentOf(source, table), parentOf(target, table)];
-    this.#save('rename', from, this.#dropIfUnlinked({ ...table, names }, target.inode), changed);
+    const inodes = target.inode === undefined ? [source.inode] : [source.inode, target.inode];
+    const subject = { inodes, paths: [source.path, target.path] };
+    this.#save('rename', from, this.#dropIfUnlinked({ ...table, names }, target.inode), subject);
   }
 
   /** Unlinks a file or removes an empty directory. */
@@ -401,10 +411,7 @@ export class Volume {
     if (isDirectory !== (syscall === 'rmdir'))
       throw fileError(isDirectory ? 'EISDIR' : 'ENOTDIR', syscall, { path: name });
     const { [target]: _removed, ...names } = table.names;
-    this.#save(syscall, name, this.#dropIfUnlinked({ ...table, names }, inode), [
-      inode,
-      parentOf({ path: target }, table),
-    ]);
+    this.#save(syscall, name, this.#dropIfUnlinked({ ...table, names }, inode), { inodes: [inode], paths: [target] });
   }
 
   /** Returns the names in a directory, sorted. */
@@ -427,7 +434,8 @@ export class Volume {
     if (inode === undefined) return;
     if (attributes.modifiedMillis !== undefined) this.#shared.writtenMillis.delete(number);
     const changed = { ...inode, ...attributes, changedMillis: this.#nowMillis() };
-    this.#save(syscall, `inode ${number}`, { ...table, inodes: { ...table.inodes, [number]: changed } }, [number]);
+    const inodes = { ...table.inodes, [number]: changed };
+    this.#save(syscall, `inode ${number}`, { ...table, inodes }, { inodes: [number], paths: [] });
     this.#reportContent(number);
   }
 
@@ -474,22 +482,30 @@ export class Volume {
   // Syncs.
 
   /**
-   * Hands the changes that a sync of this inode covers to the disk, and `GuestSyncs` can then wait for them. These
-   * are its contents, and all directory changes up to the last one that concerns it. A `data` sync stops at a file's
-   * creation, unless it has to save a new length.
+   * Hands the changes that a sync of this inode covers to the disk, and `GuestSyncs` can then wait for them. These are
+   * its contents and its names, or a directory's entries. A `data` sync only saves a file's first name, unless it has to
+   * save a new length.
    */
   writeBack(opened: number, kind: SyncKind): void {
     const { inodes, names } = this.#table('fsync');
     // A project file moves to a new inode when it is first modified, maybe through another descriptor.
     const inode = opened < 0 ? (names[this.#packageFiles[-1 - opened]!] ?? opened) : opened;
-    const { type, changedInVersion = 0, createdInVersion = 0 } = inodes[inode] ?? {};
-    const coversRenames = kind === 'full' || type === 'directory' || this.#pageCache.hasNewLength(fileOfInode(inode));
-    this.#pageCache.writeBackFile(fileOfInode(inode));
-    this.#writeBackEntries(coversRenames ? changedInVersion : createdInVersion);
+    const pageCache = this.#pageCache;
+    const isDirectory = inodes[inode]?.type === 'directory';
+    const coversRenames = kind === 'full' || isDirectory || pageCache.hasNewLength(fileOfInode(inode));
+    pageCache.writeBackFile(fileOfInode(inode));
+    journalOf(pageCache).writeBack(pageCache, {
+      inode,
+      coversRenames,
+      isOrdered: this.#guest.probe.hasOrderedWrites(),
+    });
+    this.#freeDeleted();
   }
 
   #reclaimSpace(): void {
-    if (this.#listDeleted().length > 0) this.#writeBackEntries(Infinity);
+    if (this.#listDeleted().length === 0) return;
+    journalOf(this.#pageCache).writeBack(this.#pageCache);
+    this.#freeDeleted();
   }
 
   /** Returns the deleted files that still take up space, although no process has them open. */
@@ -499,10 +515,10 @@ export class Volume {
     return [...this.#shared.unnamed].filter((inode) => inodes[inode] === undefined && !this.#isOpen(inode));
   }
 
-  /** Also frees the space of deleted files. That can't happen sooner, because a crash could bring them back. */
-  #writeBackEntries(lastVersion: number): void {
-    const hasAllEntries = this.#pageCache.writeBackCell<Table>(TABLE_CELL, ({ version }) => version <= lastVersion);
-    const deleted = hasAllEntries ? this.#listDeleted() : [];
+  /** Frees the space of the files whose deletion has been handed to the disk. A crash could bring the others back. */
+  #freeDeleted(): void {
+    const unsynced = journalOf(this.#pageCache).listUnsyncedInodes();
+    const deleted = this.#listDeleted().filter((inode) => !unsynced.has(inode));
     if (deleted.length === 0) return;
     this.#use('fsync', undefined, (disk) => {
       disk.barrier();
@@ -526,10 +542,6 @@ export class Volume {
   countFailedSyncs(inode: number): number {
     return this.#shared.failedSyncCounts.get(inode) ?? 0;
   }
-}
-
-function parentOf(place: Pick<Place, 'path'>, { names }: Table): number {
-  return names[path.posix.dirname(place.path)]!;
 }
 
 function childrenOf(directory: string, names: Table['names']): string[] {

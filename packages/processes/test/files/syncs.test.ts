@@ -26,10 +26,9 @@ describe.each(Object.entries(SYNC_FUNCTIONS))('%s', (_name, syncFunctions) => {
       const read = (name) => fs.readFileSync(name, 'utf8').replaceAll(/\\0+/g, '(zeros)').replaceAll(/-+/g, '-');
       const socket = net.connect(7, 'peer').on('error', () => {});
       await sleep(100);
-      if (fs.existsSync('/tmp/has-run')) {
+      if (fs.existsSync('/data')) {
         console.log(fs.readdirSync('/data').map((name) => name + '=' + read('/data/' + name)).join(' '));
       } else {
-        fs.writeFileSync('/tmp/has-run', '');
         fs.mkdirSync('/data');
         process.chdir('/data');
         await sync('/');
@@ -47,7 +46,28 @@ describe.each(Object.entries(SYNC_FUNCTIONS))('%s', (_name, syncFunctions) => {
 
   it.each([
     ["saves a new file's data and name, but no later name", `${WRITE_BOTH} await sync('a');`, 'a=A'],
-    ["saves earlier names, but not another file's data", `${WRITE_BOTH} await sync('b');`, 'a= b=B'],
+    ["does not save another file's name", `${WRITE_BOTH} await sync('b');`, 'b=B'],
+    [
+      'of a new file does not save an earlier rename',
+      `${SAVE_OLD} ${REPLACE} fs.writeFileSync('b', 'B'); await sync('b');`,
+      'a=old b=B next=new',
+    ],
+    [
+      'of a new file saves the rename that freed its name',
+      `${SAVE_OLD} fs.renameSync('a', 'b'); fs.writeFileSync('a', 'new'); await sync('a');`,
+      'a=new b=old',
+    ],
+    [
+      'saves a name that an earlier sync has passed over',
+      `${WRITE_BOTH} fs.writeFileSync('c', ''); await sync('c'); await sync('a');`,
+      'a=A c=',
+    ],
+    [
+      'of a renamed directory keeps the synced files in it',
+      `fs.mkdirSync('/d'); fs.writeFileSync('/d/a', 'A'); await sync('/d/a'); fs.writeFileSync('/other', '');
+        fs.renameSync('/d', '/data'); await sync('/data');`,
+      'a=A',
+    ],
     ['of a directory saves names, but no data', `${WRITE_BOTH} await sync('.');`, 'a= b='],
     [
       'saves the removal of a second name',
@@ -64,12 +84,16 @@ describe.each(Object.entries(SYNC_FUNCTIONS))('%s', (_name, syncFunctions) => {
       `${SAVE_OLD} ${REPLACE} fs.appendFileSync('a', '+'); await syncData('a');`,
       'a=new+',
     ],
-    ['of another directory does not save a rename', `${SAVE_OLD} ${REPLACE} await sync('/');`, 'a=old next=new'],
+    [
+      'of another directory does not save a rename',
+      `${SAVE_OLD} ${REPLACE} fs.mkdirSync('/other'); await sync('/');`,
+      'a=old next=new',
+    ],
     ['of a directory saves a rename', `${SAVE_OLD} ${REPLACE} await sync('.');`, 'a=new'],
     ['is not repeated by a later message', `${SAVE_OLD} ${REPLACE} socket.write('done');`, 'a=old next=new'],
     [
       'does not save the removal of another file',
-      `${WRITE_BOTH} await sync('b'); fs.unlinkSync('a'); await sync('b');`,
+      `${WRITE_BOTH} await sync('.'); fs.unlinkSync('a'); await sync('b');`,
       'a= b=B',
     ],
     [
@@ -108,7 +132,7 @@ describe.each(Object.entries(SYNC_FUNCTIONS))('%s', (_name, syncFunctions) => {
     const steps = `${WRITE_BOTH} await sleep(500); await attempt(() => sync('a')); console.log(read('a') + read('b'));
       await sleep(1_000);
       await sync('b');`;
-    expect(await run(steps, [{ ...SYNCS_FAIL, at: SECOND / 2, cache: 'reverted' }])).toEqual(['B', 'a= b=B']);
+    expect(await run(steps, [{ ...SYNCS_FAIL, at: SECOND / 2, cache: 'reverted' }])).toEqual(['B', 'b=B']);
   });
 
   it('reports a failure once on each descriptor that was open at the time', async () => {

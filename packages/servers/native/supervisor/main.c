@@ -89,7 +89,7 @@ static void carry_out(const struct request *request, const char *bytes) {
     case REQUEST_LIST_UNSYNCED:
       crash();
       return list_unsynced();
-    case REQUEST_LOSE_POWER: return lose_power(bytes, request->length, request->argument);
+    case REQUEST_LOSE_POWER: return lose_power(bytes);
     case REQUEST_DATAGRAM: return receive_datagram(request->argument, bytes, request->length);
     case REQUEST_CONTINUE: return release_server(bytes);
     case REQUEST_FLIP_BIT: return flip_bit(bytes, strchr(bytes, '\0') + 1, request->argument);
@@ -125,7 +125,7 @@ static void serve_request(void) {
     running = request;
     advance_clock(&request);
     sync_nanos = request.sync_micros * MICROSECOND;
-    sync_lies = request.sync_lies;
+    sync_rules = request.sync_rules;
     file_reports = request.file_reports;
   }
   run_and_reply(&running);

@@ -46,7 +46,10 @@ enum operation {
   REQUEST_CONNECTED,
   /* Kills the server. The reply has a RECORD_UNSYNCED for each change that is not durable, oldest first. */
   REQUEST_LIST_UNSYNCED,
-  /* Follows REQUEST_LIST_UNSYNCED, with one `enum survival` byte per change. `argument` seeds torn writes. */
+  /*
+   * Follows REQUEST_LIST_UNSYNCED. The payload has a word of `enum survival` letters for each change, separated by
+   * spaces. A write has one letter per sector, or just SURVIVAL_ONLY_LENGTH.
+   */
   REQUEST_LOSE_POWER,
   /* Delivers a datagram to UDP port `argument`. The payload is "PEER_ADDRESS PEER_PORT\n" plus the data. */
   REQUEST_DATAGRAM,
@@ -61,28 +64,36 @@ enum operation {
   REQUEST_REPAIR,
 };
 
-/* Only writes can survive in part. A directory entry change can only be kept if all earlier ones are kept too. */
+/* A directory entry change can only be kept if all earlier ones are kept too. */
 enum survival {
-  SURVIVAL_LOST,
-  SURVIVAL_KEPT,
-  /* Each sector is kept or lost. */
-  SURVIVAL_TORN,
-  /* Only the first sectors are kept. */
-  SURVIVAL_CUT,
+  SURVIVAL_LOST = '0',
+  SURVIVAL_KEPT = '1',
   /* The data is lost, but the file keeps the length that the write gave it. */
-  SURVIVAL_ONLY_LENGTH,
+  SURVIVAL_ONLY_LENGTH = 'L',
 };
 
-/* Whether to send RECORD_FILE_CALL during a request, and whether to add up the lengths of all files for each write. */
-enum file_reports { REPORT_NOTHING, REPORT_CALLS, REPORT_CALLS_AND_USAGE };
+enum file_reports {
+  /* Send RECORD_FILE_CALL for each call that changes /data. */
+  REPORT_CHANGES = 1,
+  /* Add up the lengths of all files for each write. */
+  REPORT_USAGE = 2,
+  REPORT_READS = 4,
+};
+
+enum sync_rules {
+  /* A sync reports success without making anything durable. */
+  SYNC_LIES = 1,
+  /* A sync that saves a directory entry change also saves all earlier ones. */
+  SYNC_ORDERS_ENTRIES = 2,
+};
 
 /* A request header, followed by `length` bytes of payload. */
 struct request {
   uint8_t operation;
-  /* An `enum file_reports`. */
+  /* Flags from `enum file_reports`. */
   uint8_t file_reports;
-  /* Whether a sync started in this request reports success without making anything durable. */
-  uint8_t sync_lies;
+  /* Flags from `enum sync_rules`, for the syncs that start in this request. */
+  uint8_t sync_rules;
   /* Whether to queue the input without running any threads. The server sees it along with the next request's input. */
   uint8_t is_deferred;
   int32_t connection;
@@ -130,8 +141,8 @@ enum record_kind {
   /* A process crashed. `value` is the signal, such as SIGSEGV or SIGABRT. */
   RECORD_CRASHED,
   /*
-   * The payload is "write\0NAME\0", "resize\0NAME\0" or "entry\0OLD_NAME\0NEW_NAME". `value` is the number of bytes
-   * written, or the file's new length. OLD_NAME is empty for a creation, and NEW_NAME is empty for a removal.
+   * The payload is "write\0NAME\0OFFSET", "resize\0NAME\0" or "entry\0OLD_NAME\0NEW_NAME". `value` is the number of
+   * bytes written, or the file's new length. OLD_NAME is empty for a creation, and NEW_NAME for a removal.
    */
   RECORD_UNSYNCED,
   /* Like RECORD_LISTENS, for a socket that is bound to a UDP port. */
@@ -149,8 +160,9 @@ enum record_kind {
   /* Bytes arrived on connection `value` after the server had closed its socket. */
   RECORD_RESETS,
   /*
-   * Thread `value` is about to change /data, and the server is held until REQUEST_CONTINUE. The payload is
-   * "CALL\0NAME\0NEW_NAME\0", followed by "BYTES OFFSET FILE_LENGTH USED_BYTES" for a write.
+   * Thread `value` is about to change or read /data, and the server is held until REQUEST_CONTINUE. The payload is
+   * "CALL\0NAME\0NEW_NAME\0", followed by "BYTES OFFSET FILE_LENGTH USED_BYTES" for a write, or "LENGTH" for a
+   * truncation.
    */
   RECORD_FILE_CALL,
   /* Thread `value` has finished a call with HOLDS_AFTER. Input is queued, but nothing runs until REQUEST_CONTINUE. */

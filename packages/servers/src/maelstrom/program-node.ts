@@ -12,9 +12,9 @@ import { checkAssertion } from '../linux/sdk-assertions.ts';
 import { NO_PORT, STANDARD_STREAMS, type ServerPlace, type ServerSetup } from '../supervised/launch.ts';
 import { lazySetup } from '../relay/real-server.ts';
 import { EVENTS_PER_BOOT } from '../relay/relayed-server.ts';
-import { withDiskFaults } from '../supervised/server-disk.ts';
+import { attachFiles, withSyncRules } from '../supervised/server-disk.ts';
 import { quoteLines, unstartable } from '../supervised/server-error.ts';
-import { ServerLink } from '../supervised/server-link.ts';
+import { ServerLink, type Exchange } from '../supervised/server-link.ts';
 import { SupervisedRecording } from '../supervised/server-recording.ts';
 import type { ServerExit, ServerReply } from '../supervised/supervisor-messages.ts';
 import { describeBody, programNarrator, PROTOCOL_CHECK, shorten, type Body, type Envelope } from './protocol.ts';
@@ -94,9 +94,9 @@ class Life {
     this.#nodeNames = nodeNames;
     this.#clients = place.hosts['c']!;
     const recording = SupervisedRecording.open(this.#probe, setup, place);
-    const exchange = withDiskFaults((request) => withoutGuards(() => recording.exchange(request)), this.#probe, {
-      saveTo: recording.saveFiles,
-    });
+    const askServer: Exchange = (request) => withoutGuards(() => recording.exchange(request));
+    const disk = attachFiles(askServer, this.#probe, { saveTo: recording.saveFiles });
+    const exchange = withSyncRules(askServer, disk, this.#probe);
     this.#link = new ServerLink({
       exchange: (request) => this.#noteLog(exchange(request)),
       readClock: () => ({

@@ -35,7 +35,7 @@ const UNSUPPORTED_FAULTS = [
 ];
 
 /** Faults that only the user's own programs support, because only they have storage code to test. */
-const STORAGE_FAULTS = ['bit-rot', 'disk-full'];
+const STORAGE_FAULTS = ['bit-rot', 'disk-full', 'read-errors', 'write-errors'];
 
 /** Servers whose recipes agree on these fields share one `NodeKind`. */
 const TRAITS = ['isQuery', 'isDatabase', 'isBlackBox'] as const;

@@ -7,10 +7,11 @@ import type { DataSource, DeviceHost, IdVariant, Tables } from '@barksim/service
 import { SeededStreams, type Micros } from '@barksim/sim-core';
 import type { ServerSetup } from '../supervised/launch.ts';
 import type { RelayAction, RelayInput } from '../supervised/relay-contract.ts';
-import { withDiskFaults } from '../supervised/server-disk.ts';
-import { ServerLink } from '../supervised/server-link.ts';
+import { attachFiles, withSyncRules } from '../supervised/server-disk.ts';
+import { ServerLink, type Exchange } from '../supervised/server-link.ts';
 import { SupervisedRecording } from '../supervised/server-recording.ts';
 import type { ServerExit, ServerReply, ServerRequest } from '../supervised/supervisor-messages.ts';
+import { FileCallHistory } from './file-call-history.ts';
 import type { CreateProtocol, Protocol } from './protocol.ts';
 import { EVENTS_PER_INPUT, type RelayedServer } from './relayed-server.ts';
 import { ServerFileCalls } from './server-file-calls.ts';
@@ -44,12 +45,17 @@ export class Relay implements Device<RelayInput, RelayAction[]>, DataSource {
   constructor(host: DeviceHost, setup: ServerSetup, port: number, createProtocol: CreateProtocol) {
     this.#host = host;
     this.#recording = SupervisedRecording.open(host.probe, setup, host.place);
-    this.#fileCalls = new ServerFileCalls(this.#recording.exchange, host);
-    const inspection = { saveTo: this.#recording.saveFiles, history: this.#fileCalls.history };
-    const disk = withDiskFaults((request) => this.#askServer(request), host.probe, inspection);
+    const history = new FileCallHistory();
+    const askServer: Exchange = (request) => this.#askServer(request);
+    const disk = attachFiles(askServer, host.probe, { saveTo: this.#recording.saveFiles, history });
+    this.#fileCalls = new ServerFileCalls(this.#recording.exchange, host, disk, history);
     this.#bootSeed = host.random.next() >>> 0;
     const streams = new SeededStreams(String(this.#bootSeed));
-    const exchange = withThreadFaults(disk, host.probe, streams.stream('batches'));
+    const exchange = withThreadFaults(
+      withSyncRules(askServer, disk, host.probe),
+      host.probe,
+      streams.stream('batches'),
+    );
     this.#link = new ServerLink({
       exchange: (request) => this.#onReply(request, exchange(request)),
       readClock: () => this.#time.readClock(this.#startup.hasInstantSyncs || this.#isShiftingIds),
@@ -183,7 +189,11 @@ export class Relay implements Device<RelayInput, RelayAction[]>, DataSource {
 
   /** Sends a request to the real server. Thread and disk faults have already been applied to the request. */
   #askServer(request: ServerRequest): ServerReply {
-    const reply = (this.protocol.isUnderTest === true ? this.#fileCalls : this.#recording).exchange(request);
+    // A ready-made server's storage code isn't under test, so it gets a kind file system.
+    const reply =
+      this.protocol.isUnderTest === true
+        ? this.#fileCalls.exchange(request)
+        : this.#recording.exchange({ ...request, ordersEntries: true });
     this.moments.noteRequest(request.monotonicMicros, reply.hasSynced && request.syncMicros);
     return reply;
   }

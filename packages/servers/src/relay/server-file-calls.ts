@@ -1,11 +1,11 @@
-/** Applies `call-fault` and `disk-full` to a Linux program's file operations. See `disk/file-calls.h` in `native`. */
+/** Makes a Linux program's file operations fail, or stops it right after one. See `disk/file-calls.h` in `native`. */
 import os from 'node:os';
-import type { FileCall, FileCallFault } from '@barksim/processes';
+import type { FileCallFault } from '@barksim/processes';
 import type { PastFileCall } from '@barksim/sim-core';
-import { describeFileCall } from '@barksim/sim-core/internal';
+import { describeFileCall, type ExternalDiskFaults } from '@barksim/sim-core/internal';
 import type { DeviceHost } from '@barksim/services/internal';
 import type { Exchange } from '../supervised/server-link.ts';
-import { FileCallHistory } from './file-call-history.ts';
+import type { FileCallHistory } from './file-call-history.ts';
 import {
   joinReplies,
   NO_CLOCK,
@@ -15,16 +15,19 @@ import {
 } from '../supervised/supervisor-messages.ts';
 
 export class ServerFileCalls {
-  readonly history = new FileCallHistory();
   readonly #exchange: Exchange;
   readonly #host: DeviceHost;
+  readonly #disk: ExternalDiskFaults;
+  readonly #history: FileCallHistory;
   /** The faults that will stop the server once a thread's call has finished, by thread id. */
   readonly #stops = new Map<number, () => void>();
   #heldThread: number | undefined = undefined;
 
-  constructor(exchange: Exchange, host: DeviceHost) {
+  constructor(exchange: Exchange, host: DeviceHost, disk: ExternalDiskFaults, history: FileCallHistory) {
     this.#exchange = exchange;
     this.#host = host;
+    this.#disk = disk;
+    this.#history = history;
   }
 
   /** Whether the server is held right after a call, so that a fault can stop it there. */
@@ -34,35 +37,32 @@ export class ServerFileCalls {
 
   /** Sends a request, and decides on each call that the server makes in response. Returns the combined reply. */
   readonly exchange: Exchange = (request) => {
-    this.history.advance(request);
-    const parts = [this.#exchange({ ...request, reportsFileCalls: true })];
-    let hasFilledDisk = false;
-    for (let part = parts[0]!; part.fileCall !== undefined; parts.push(part)) {
-      const shortage = findShortage(part.fileCall, request.capacityBytes);
-      hasFilledDisk ||= shortage !== undefined;
-      part = this.#exchange({ operation: 'continue', decision: this.#decide(part.fileCall, shortage), ...NO_CLOCK });
-    }
+    this.#history.advance(request);
+    const fileReports = { reads: this.#disk.mayFailReads, usage: this.#disk.capacityBytes !== Infinity };
+    const parts = [this.#exchange({ ...request, fileReports })];
+    for (let part = parts[0]!; part.fileCall !== undefined; parts.push(part))
+      part = this.#exchange({ operation: 'continue', decision: this.#decide(part.fileCall), ...NO_CLOCK });
     this.#heldThread ??= parts.at(-1)!.heldThread;
-    return hasFilledDisk ? { ...joinReplies(parts), hasFilledDisk } : joinReplies(parts);
+    return joinReplies(parts);
   };
 
   /** Stops a held server by throwing. If its fault has ended meanwhile, the caller must release the server instead. */
   stopIfDue(): void {
     const stop = this.#stops.get(this.#heldThread!);
     this.#heldThread = undefined;
-    this.history.isInterrupted = true;
+    this.#history.isInterrupted = true;
     stop?.();
-    this.history.isInterrupted = false;
+    this.#history.isInterrupted = false;
   }
 
-  #decide(
-    { thread, ...call }: NonNullable<ServerReply['fileCall']>,
-    shortage: FileCallFault | undefined,
-  ): CallDecision | undefined {
-    const fate = this.#host.beginFileCall(call);
-    const error = shortage ?? fate.error;
+  #decide({ thread, ...call }: NonNullable<ServerReply['fileCall']>): CallDecision | undefined {
+    const isRead = call.syscall === 'read';
+    const diskError = this.#drawDiskError(call);
+    if (isRead && diskError === undefined) return undefined;
+    const fate = isRead ? {} : this.#host.beginFileCall(call);
+    const error = diskError ?? fate.error;
     const past = toPastCall(call, error);
-    const durationMicros = this.history.add(past);
+    const durationMicros = this.#history.add(past);
     this.#host.probe.noteFact(
       () => ({ type: 'file-call', call: past, durationMicros }),
       () => describeFileCall(past),
@@ -73,14 +73,23 @@ export class ServerFileCalls {
     this.#stops.set(thread, fate.stop);
     return { ...decision, holdsAfter: true };
   }
+
+  /** Returns what `read-errors`, `write-errors` or `disk-full` does to a call. */
+  #drawDiskError(call: ServerFileCall): FileCallFault | undefined {
+    const { syscall, path } = call;
+    if (syscall !== 'fsync' && this.#disk.drawError(syscall === 'read' ? 'read' : 'write', path))
+      return { code: 'EIO' };
+    const shortage = findShortage(call, this.#disk.capacityBytes);
+    if (shortage !== undefined) this.#disk.noteFull();
+    return shortage;
+  }
 }
 
-function toPastCall({ syscall, path, dest, bytes }: FileCall, fault: FileCallFault | undefined): PastFileCall {
+function toPastCall(call: ServerFileCall, fault: FileCallFault | undefined): PastFileCall {
+  const { place, usedBytes: _usedBytes, ...fields } = call;
   return {
-    syscall,
-    path,
-    ...(dest !== undefined && { dest }),
-    ...(bytes !== undefined && { bytes }),
+    ...fields,
+    ...(place && { offset: place.offset }),
     ...(fault && { error: fault.fittingBytes === undefined ? fault.code : 'short' }),
   };
 }
@@ -90,9 +99,9 @@ function toDecision({ code, fittingBytes }: FileCallFault): CallDecision {
 }
 
 /** Returns what a full disk does to a call. A write stores as many bytes as there is room for. */
-function findShortage(call: ServerFileCall, capacityBytes: number | undefined): FileCallFault | undefined {
+function findShortage(call: ServerFileCall, capacityBytes: number): FileCallFault | undefined {
   const { bytes = 0, place, usedBytes = 0 } = call;
-  if (capacityBytes === undefined || place === undefined) return undefined;
+  if (place === undefined) return undefined;
   const maxLength = place.fileBytes + Math.max(0, capacityBytes - usedBytes);
   const fittingBytes = maxLength - place.offset;
   if (fittingBytes >= bytes) return undefined;

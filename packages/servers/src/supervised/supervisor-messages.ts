@@ -1,6 +1,7 @@
 /** Encodes requests to the supervisor and decodes its replies. This must match `native/supervisor/protocol.h`. */
 import type { FileCall } from '@barksim/processes';
 import { HOUR, MINUTE, type Micros, type UnsyncedChange } from '@barksim/sim-core';
+import { KEPT, ONLY_LENGTH, type ChangeFate } from '@barksim/sim-core/internal';
 import { readInt32 } from '@barksim/wire';
 import type { Datagram, Endpoint } from './relay-contract.ts';
 
@@ -75,20 +76,23 @@ export interface ServerRequest extends ServerClock {
    * connection, or to the main process if this is omitted.
    */
   readonly connection?: number | undefined;
-  /** The seed for `boot`, `lose-power` or `flip-bit`, the signal number, or the port for `datagram`. */
+  /** The seed for `boot` or `flip-bit`, the signal number, or the port for `datagram`. */
   readonly argument?: number | undefined;
   /** The payload, as a Latin-1 string. */
   readonly bytes?: string | undefined;
   /** Set if a sync that starts now should report success without making anything durable. */
   readonly syncLies?: true;
+  /** Set if a sync that saves a directory change should also save all earlier ones. */
+  readonly ordersEntries?: true;
   /** Set to queue the input without letting the server run. It then arrives together with the next request's input. */
   readonly isDeferred?: true;
   /** The probability that a thread stalls before a system call, and the maximum stall duration. */
   readonly stalls?: { readonly ppm: number; readonly maxMicros: Micros };
-  /** Set to hold the server before each call that changes its data directory. See `ServerReply.fileCall`. */
-  readonly reportsFileCalls?: true;
-  /** Set while a `disk-full` fault limits the total length of the server's files. */
-  readonly capacityBytes?: number;
+  /**
+   * Set to hold the server before each call that changes its data directory, and maybe before `reads` too. See
+   * `ServerReply.fileCall`. `usage` asks for `ServerFileCall.usedBytes`.
+   */
+  readonly fileReports?: { readonly reads: boolean; readonly usage: boolean };
   /** Only for `continue`: a fault's effect on the call that the server is about to make. Default: none. */
   readonly decision?: CallDecision | undefined;
 }
@@ -103,8 +107,10 @@ export interface CallDecision {
 }
 
 export interface ServerFileCall extends FileCall {
-  /** The total length of the server's files. Only set for a write, in reply to a request with `capacityBytes`. */
+  /** The total length of the server's files. Only set for a write, and only if the request asks for it. */
   readonly usedBytes?: number;
+  /** The new length, for `truncate`. */
+  readonly length?: number;
 }
 
 export interface ServerOutput {
@@ -159,8 +165,6 @@ export interface ServerReply {
   unsynced?: UnsyncedChange[];
   /** The call that a thread is about to make. The server is held until a `continue` request. */
   fileCall?: (ServerFileCall & { readonly thread: number }) | undefined;
-  /** Set if a write didn't fit into `capacityBytes`. */
-  hasFilledDisk?: true;
   /** The thread that has just finished a call with `holdsAfter`. The server is held until a `continue` request. */
   heldThread?: number;
   /** Set if a `flip-bit` request found data to corrupt. */
@@ -201,19 +205,29 @@ function encodeDecision({ errno = 0, maxBytes = 0, holdsAfter }: CallDecision = 
   return `${errno} ${maxBytes} ${holdsAfter ? 1 : 0}`;
 }
 
-/** See `enum file_reports` in `protocol.h`. */
-function encodeFileReports({ reportsFileCalls, capacityBytes }: ServerRequest): number {
-  if (!reportsFileCalls) return 0;
-  return capacityBytes === undefined ? 1 : 2;
+/** Encodes the payload for a `lose-power` request. */
+export function encodeFates(fates: readonly ChangeFate[]): string {
+  const encode = ({ outcome, sectors }: ChangeFate): string => {
+    if (outcome === ONLY_LENGTH) return 'L';
+    return sectors.length === 0
+      ? String(Number(outcome === KEPT))
+      : sectors.map(({ isKept }) => Number(isKept)).join('');
+  };
+  return fates.map(encode).join(' ');
+}
+
+/** Returns a number with one bit per flag, starting at the lowest. */
+function encodeFlags(...flags: readonly (boolean | undefined)[]): number {
+  return flags.reduce((bits, flag, position) => (flag === true ? bits | (1 << position) : bits), 0);
 }
 
 export function encodeRequest(request: ServerRequest): Buffer {
-  const { operation, connection = -1, argument = 0 } = request;
+  const { operation, connection = -1, argument = 0, fileReports } = request;
   const bytes = operation === 'continue' ? encodeDecision(request.decision) : (request.bytes ?? '');
   const buffer = Buffer.allocUnsafe(REQUEST_BYTES + bytes.length);
   buffer.writeUInt8(OPERATIONS.indexOf(operation), 0);
-  buffer.writeUInt8(encodeFileReports(request), 1);
-  buffer.writeUInt8(request.syncLies ? 1 : 0, 2);
+  buffer.writeUInt8(encodeFlags(fileReports !== undefined, fileReports?.usage, fileReports?.reads), 1);
+  buffer.writeUInt8(encodeFlags(request.syncLies, request.ordersEntries), 2);
   buffer.writeUInt8(request.isDeferred ? 1 : 0, 3);
   buffer.writeInt32LE(connection, 4);
   buffer.writeUInt32LE(argument, 8);
@@ -282,10 +296,12 @@ export function isValidReply(reply: ServerReply): boolean {
   const isText = (value: unknown): boolean => typeof value === 'string';
   const isPort = (port: number): boolean => port === (port & 0xffff);
   const isEndpoint = ({ address, port }: Endpoint): boolean => isText(address) && isPort(port);
-  const isChange = (change: UnsyncedChange): boolean =>
-    change.type === 'entry'
-      ? [change.from, change.to].every((name) => name === null || isText(name)) && change.from !== change.to
-      : ['write', 'resize'].includes(change.type) && isText(change.name) && Number.isInteger(change.bytes);
+  const isChange = (change: UnsyncedChange): boolean => {
+    if (change.type === 'entry')
+      return [change.from, change.to].every((name) => name === null || isText(name)) && change.from !== change.to;
+    const isKnown = change.type === 'resize' || (change.type === 'write' && Number.isInteger(change.offset));
+    return isKnown && isText(change.name) && Number.isInteger(change.bytes);
+  };
   return (
     outputs.every(({ connection, bytes }) => Number.isInteger(connection) && isText(bytes)) &&
     (wakeMicros === null || Number.isSafeInteger(wakeMicros)) &&
@@ -325,15 +341,17 @@ function splitFields(fields: string): string[] {
 
 function decodeFileCall(fields: string): ServerFileCall {
   const [syscall = '', path = '', dest = '', numbers = ''] = splitFields(fields);
+  if (syscall === 'truncate') return { syscall, path, length: Number(numbers) };
   if (syscall !== 'write') return { syscall, path, ...(dest !== '' && { dest }) };
   const [bytes = 0, offset = 0, fileBytes = 0, usedBytes = 0] = numbers.split(' ').map(Number);
   return { syscall, path, bytes, place: { offset, fileBytes }, ...(usedBytes > 0 && { usedBytes }) };
 }
 
 function decodeChange(fields: string, bytes: number): UnsyncedChange {
-  const [type, name = '', newName = ''] = splitFields(fields);
-  if (type === 'write' || type === 'resize') return { type, name, bytes };
-  return { type: 'entry', from: name || null, to: newName || null };
+  const [type, name = '', detail = ''] = splitFields(fields);
+  if (type === 'write') return { type, name, offset: Number(detail), bytes };
+  if (type === 'resize') return { type, name, bytes };
+  return { type: 'entry', from: name || null, to: detail || null };
 }
 
 /** Converts a waitpid(2) status to a shell-style exit code. */

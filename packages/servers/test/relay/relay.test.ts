@@ -243,10 +243,13 @@ describe('the fault', () => {
     Object.assign(node.syncs, { drawLie: () => true, extraSyncMicros: 20, heldSyncMicros: 300 });
     handle(DATA);
     handle(DATA, { hasSynced: true });
-    node.files!.losePower([0, 1], 7);
+    node.files!.losePower([
+      { outcome: 0, sectors: [] },
+      { outcome: 2, sectors: [false, true].map((isKept, at) => ({ offset: 512 * at, isKept })) },
+    ]);
     expect(requests.slice(1)).toMatchObject([
       { syncMicros: 321, syncLies: true },
-      { operation: 'lose-power', argument: 7, bytes: '\0\x01' },
+      { operation: 'lose-power', bytes: '0 01' },
     ]);
     expect(node.coverage).toEqual(['effect/sync-lies', 'effect/slow-disk']);
   });

@@ -49,6 +49,7 @@ export function recordingHost(place = placeOf()) {
       node.files = files;
       return node.syncs;
     },
+    hasOrderedWrites: () => false,
     countWork() {},
     maskSecrets() {},
     noteSecret() {},

@@ -60,7 +60,7 @@ it.each<[Fields, Partial<ServerReply>]>([
   [['connects', 4, '10.0.0.2 80'], { connects: [{ connection: 4, peer }] }],
   [['refused', 0, 'chroot'], { refusedCalls: ['chroot'] }],
   [['stalls', 5, 'read'], { stalls: [{ call: 'read', micros: 5 }] }],
-  [['unsynced', 3, 'write\0\xc3\xa4'], { unsynced: [{ type: 'write', name: 'ä', bytes: 3 }] }],
+  [['unsynced', 3, 'write\0\xc3\xa4\x009'], { unsynced: [{ type: 'write', name: 'ä', offset: 9, bytes: 3 }] }],
   [['unsynced', 3, 'resize\0a'], { unsynced: [{ type: 'resize', name: 'a', bytes: 3 }] }],
   [['unsynced', 0, 'entry\0a\0'], { unsynced: [{ type: 'entry', from: 'a', to: null }] }],
   [['exited', 3 << 8, ''], { exit: { code: 3, log: 'log' } }],

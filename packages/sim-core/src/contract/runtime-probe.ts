@@ -73,6 +73,8 @@ export interface RuntimeProbe extends Probe {
   stall(delay: Micros): void;
   /** Makes the node's disk sync one file at a time. Call this before the first write. */
   usePageCache(): PageCache;
+  /** Whether the scenario declares that its file systems keep writes in order. */
+  hasOrderedWrites(): boolean;
   /** Whether the disk has no writes left to sync, even if the program hasn't yet been told that its sync finished. */
   isDiskClean(): boolean;
   /** Whether a fault has made one of the node's file operations fail since it last booted. */

@@ -53,14 +53,19 @@ export class DiskGate {
     return otherSector(offset, sectors, this.#owner.stream('misdirected-read'));
   }
 
+  /** Randomly decides whether `read-errors` or `write-errors` makes an operation on this log, cell or file fail. */
+  drawError(operation: 'read' | 'write', name: string, { readErrors, writeErrors }: DiskConditions): boolean {
+    if (operation === 'read') return this.#hits(readErrors, name, 'read-errors');
+    return this.#hits(writeErrors, name, 'write-errors');
+  }
+
   #refuseReads(file: Stored, conditions: DiskConditions): void {
-    if (this.#hits(conditions.readErrors, file.name, 'read-errors')) throw new DiskError('EIO', 'read', file.subject);
+    if (this.drawError('read', file.name, conditions)) throw new DiskError('EIO', 'read', file.subject);
   }
 
   /** Throws DiskError if the write fails. */
   admitWrite(file: Stored, addedBytes: number, conditions: DiskConditions): void {
-    if (this.#hits(conditions.writeErrors, file.name, 'write-errors'))
-      throw new DiskError('EIO', 'write', file.subject);
+    if (this.drawError('write', file.name, conditions)) throw new DiskError('EIO', 'write', file.subject);
     if (addedBytes <= 0 || conditions.capacityBytes === Infinity) return;
     const freeBytes = this.#disk.freeBytes();
     if (addedBytes <= freeBytes) return;

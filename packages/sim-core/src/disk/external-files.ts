@@ -5,16 +5,24 @@
 import type { Survivors } from '../values/survivors.ts';
 import type { Micros } from '../values/time.ts';
 import type { PastFileCall, UnsyncedChange } from '../trace/facts.ts';
+import { SECTOR_BYTES } from './damage.ts';
 import type { DiskConditions } from './disk-conditions.ts';
+import type { DiskGate } from './disk-gate.ts';
 import type { DiskOwner } from './disk-owner.ts';
-import { CUT, drawSurvivals, KEPT, TORN, type Change, type Survival } from './survivors.ts';
+import { drawSectors, drawSurvivals, KEPT, type Change, type Sector, type Survival } from './survivors.ts';
 import { drawLie } from './sync-outcome.ts';
+
+/** What a power loss does to one change. `sectors` is empty unless that's a write. */
+export interface ChangeFate {
+  readonly outcome: Survival;
+  readonly sectors: readonly Sector[];
+}
 
 export interface ExternalFiles {
   /** Stops the program that writes the files. Returns its unsynced changes, oldest first. */
   listUnsynced(): readonly UnsyncedChange[];
-  /** Keeps, drops or tears each unsynced change, as given by `outcomes`. `seed` picks the surviving sectors. */
-  losePower(outcomes: readonly Survival[], seed: number): void;
+  /** Keeps, drops or tears each unsynced change. */
+  losePower(fates: readonly ChangeFate[]): void;
   /** Flips a bit in a file whose name starts with `prefix`. Returns false if no such file has data. */
   flipBit(prefix: string, seed: number, label: string): boolean;
   /** Undoes the `flipBit` with this label, unless the byte has changed since. */
@@ -42,12 +50,17 @@ export interface ExternalDiskFaults {
   readonly capacityBytes: number;
   /** Call this when a write has failed or stopped short because of that limit. */
   noteFull(): void;
+  /** Whether a `read-errors` fault is active, so that `drawError` has to be asked about reads too. */
+  readonly mayFailReads: boolean;
+  /** Randomly decides whether `read-errors` or `write-errors` makes an operation on this file fail. */
+  drawError(operation: 'read' | 'write', name: string): boolean;
 }
 
 interface FaultyDisk {
   readonly extraSyncMicros: Micros;
   readonly heldSyncMicros: Micros;
   readonly conditions: DiskConditions | null;
+  readonly gate: Pick<DiskGate, 'drawError'>;
 }
 
 export class ExternalDisk implements ExternalDiskFaults {
@@ -81,14 +94,28 @@ export class ExternalDisk implements ExternalDiskFaults {
     this.#owner.hadEffect('disk-full');
   }
 
-  /** Simulates a power loss and returns a summary of the lost changes. */
-  losePower(survives: Survivors = 'nothing'): UnsyncedChange[] {
+  get mayFailReads(): boolean {
+    return (this.#disk.conditions?.readErrors.length ?? 0) > 0;
+  }
+
+  drawError(operation: 'read' | 'write', name: string): boolean {
+    const { conditions, gate } = this.#disk;
+    return conditions !== null && gate.drawError(operation, name, conditions);
+  }
+
+  /** Simulates a power loss. Returns a function that lists what was lost, which only a trace needs. */
+  losePower(survives: Survivors = 'nothing'): () => UnsyncedChange[] {
     const changes = this.files.listUnsynced();
-    if (changes.length === 0) return [];
+    if (changes.length === 0) return () => [];
     const stream = this.#owner.stream('power-loss');
-    const outcomes = drawSurvivals(changes.map(toChange), survives, stream);
-    this.files.losePower(outcomes, stream.next() >>> 0);
-    return summarize(changes, outcomes);
+    const fates = drawSurvivals(changes.map(toChange), survives, stream).map((outcome, position) => {
+      const change = changes[position]!;
+      const sectors = change.type === 'write' ? drawSectors(change.offset, change.bytes, outcome, stream) : [];
+      return { outcome, sectors };
+    });
+    this.files.losePower(fates);
+    const lostMetadata = changes.filter(({ type }, position) => type !== 'write' && fates[position]!.outcome !== KEPT);
+    return () => [...listLostData(changes, fates), ...withoutTemporaryFiles(lostMetadata)];
   }
 }
 
@@ -98,18 +125,45 @@ function toChange(change: UnsyncedChange): Change {
   return { type: change.bytes === 0 ? 'removal' : 'resize', file: change.name };
 }
 
-/** Lists torn writes, then the lost bytes per file (most recently written first), then lost metadata changes. */
-function summarize(changes: readonly UnsyncedChange[], outcomes: readonly Survival[]): UnsyncedChange[] {
-  const isTorn = (at: number): boolean => outcomes[at] === TORN || outcomes[at] === CUT;
-  const lost = changes.filter((_, at) => outcomes[at] !== KEPT && !isTorn(at));
-  const bytesByName = new Map<string, number>();
-  for (const { name, bytes } of lost.filter((change) => change.type === 'write').reverse())
-    bytesByName.set(name, (bytesByName.get(name) ?? 0) + bytes);
-  return [
-    ...changes.filter((_, at) => isTorn(at)).map((change) => ({ ...change, isTorn: true })),
-    ...Array.from(bytesByName, ([name, bytes]) => ({ type: 'write', name, bytes }) as const),
-    ...withoutTemporaryFiles(lost.filter(({ type }) => type !== 'write')),
-  ];
+type Write = Extract<UnsyncedChange, { type: 'write' }>;
+
+/** Lists the byte ranges that were written and lost. The most recently written file comes first. */
+function listLostData(changes: readonly UnsyncedChange[], fates: readonly ChangeFate[]): Write[] {
+  const lostByName = new Map<string, Map<number, Write>>();
+  for (const [position, write] of changes.entries()) {
+    if (write.type !== 'write') continue;
+    const lostBySector = lostByName.get(write.name) ?? new Map<number, Write>();
+    lostByName.delete(write.name);
+    lostByName.set(write.name, lostBySector);
+    const { sectors } = fates[position]!;
+    const isTorn = sectors.some(({ isKept }) => isKept);
+    for (const { offset: start, isKept } of sectors) {
+      const offset = Math.max(start, write.offset);
+      const bytes = Math.min(start + SECTOR_BYTES, write.offset + write.bytes) - offset;
+      const part = { ...write, offset, bytes, ...(isTorn && { isTorn }) };
+      // A sector that survives also has the earlier writes to it.
+      if (isKept) lostBySector.delete(start);
+      else lostBySector.set(start, span(lostBySector.get(start) ?? part, part));
+    }
+  }
+  return [...lostByName.values()].reverse().flatMap((lostBySector) => joinAdjacent([...lostBySector.values()]));
+}
+
+function joinAdjacent(parts: readonly Write[]): Write[] {
+  const ranges: Write[] = [];
+  for (const part of parts.toSorted((left, right) => left.offset - right.offset)) {
+    const last = ranges.at(-1);
+    const isAdjacent = last !== undefined && last.offset + last.bytes === part.offset;
+    ranges.push(isAdjacent ? span(ranges.pop()!, part) : part);
+  }
+  return ranges;
+}
+
+/** Returns the smallest range that covers both. */
+function span(one: Write, other: Write): Write {
+  const offset = Math.min(one.offset, other.offset);
+  const bytes = Math.max(one.offset + one.bytes, other.offset + other.bytes) - offset;
+  return { ...one, ...other, offset, bytes };
 }
 
 /** Omits files that were created and then deleted. */

@@ -7,19 +7,21 @@
  */
 import { BLOCK_BYTES } from './damage.ts';
 import type { DiskOwner } from './disk-owner.ts';
-import { FILE_WRITE, type PendingWrite, type Stored } from './pending-writes.ts';
+import { CELL_WRITE, FILE_WRITE, type PendingWrite, type Stored } from './pending-writes.ts';
 import type { SimCell } from './sim-cell.ts';
 import type { SimDisk } from './sim-disk.ts';
 import type { SimFile } from './sim-file.ts';
 import { drawSyncFailure } from './sync-outcome.ts';
 
 export interface PageCache {
+  /** A new object whenever all dirty writes are saved or lost at once. Use it as a key for what you know about them. */
+  readonly epoch: object;
   /** Hands a file's dirty writes to the disk. */
   writeBackFile(name: string): void;
   /** Whether a file has a length that hasn't been handed to the disk yet. */
   hasNewLength(name: string): boolean;
-  /** Hands a cell's dirty values to the disk, up to the first one that isn't covered. Returns whether that was all. */
-  writeBackCell<Value>(name: string, isCovered: (value: Value) => boolean): boolean;
+  /** Hands these values of a cell to the disk, and forgets the dirty values that they make obsolete. */
+  writeBackCell<Value>(name: string, values: readonly Value[], isObsolete: (dirty: Value) => boolean): void;
   /** Randomly decides whether a `sync-fails` fault hits a sync of this file. If so, the file's dirty data is lost. */
   drawSyncFailure(name: string): boolean;
   /** Loses a file's dirty data, as a failed sync does. Reads still return the data until `evictLostData` is called. */
@@ -36,6 +38,7 @@ interface DirtyWrite extends PendingWrite {
 export class SimPageCache implements PageCache {
   /** The number of dirty writes. */
   length = 0;
+  epoch = {};
   readonly #disk: SimDisk;
   readonly #owner: DiskOwner;
   /** The dirty writes to each file and cell, oldest first. */
@@ -78,13 +81,10 @@ export class SimPageCache implements PageCache {
     return isTruncated || file.length !== (this.#writtenLengths.get(file) ?? file.durableLength);
   }
 
-  writeBackCell<Value>(name: string, isCovered: (value: Value) => boolean): boolean {
-    const cell = this.#disk.cell(name) as SimCell;
-    const firstLeft = this.#dirty.get(cell)?.find(({ value }) => !isCovered(value as Value));
-    const end = firstLeft?.number ?? Infinity;
-    // A program that never syncs its directories leaves many values behind, so don't scan them for nothing.
-    if (firstLeft !== this.#dirty.get(cell)?.[0]) this.#disk.submit(this.#take(cell, ({ number }) => number < end));
-    return firstLeft === undefined;
+  writeBackCell<Value>(name: string, values: readonly Value[], isObsolete: (dirty: Value) => boolean): void {
+    const file = this.#disk.cell(name) as SimCell;
+    this.#take(file, ({ value }) => isObsolete(value as Value));
+    this.#disk.submit(values.map((value) => ({ kind: CELL_WRITE, file, index: 0, value, isBarrier: false })));
   }
 
   writeBackAll(): void {
@@ -92,6 +92,7 @@ export class SimPageCache implements PageCache {
     this.#writtenLengths.clear();
     this.#dirty.clear();
     this.length = 0;
+    this.epoch = {};
   }
 
   drawSyncFailure(name: string): boolean {
@@ -117,6 +118,7 @@ export class SimPageCache implements PageCache {
     this.#writtenLengths.clear();
     this.#failedFiles.clear();
     this.length = 0;
+    this.epoch = {};
   }
 
   /**

@@ -19,7 +19,7 @@ import {
 } from './pending-writes.ts';
 import { applyToImage, SimFile } from './sim-file.ts';
 import { NOT_WRITTEN, type SimLog } from './sim-log.ts';
-import { CUT, drawSurvivals, KEPT, LOST, ONLY_LENGTH, TORN, type Change, type Survival } from './survivors.ts';
+import { drawSectors, drawSurvivals, KEPT, LOST, ONLY_LENGTH, type Change, type Survival } from './survivors.ts';
 
 const REMOVALS: ReadonlySet<number> = new Set([TRUNCATE, COMPACT, FILE_REMOVE]);
 
@@ -70,16 +70,11 @@ class CachedBytes {
 /** Copies the surviving sectors of a file write from the cache to the disk. */
 function writeSectors(write: PendingWrite, cached: ByteImage, outcome: Survival, stream: RandomStream): void {
   const target = write.file as SimFile;
-  const start = write.index - (write.index % SECTOR_BYTES);
-  const writeEnd = write.index + (write.value as Uint8Array).length;
-  if (outcome === ONLY_LENGTH) {
-    if (writeEnd > target.durableLength) target.makeTruncateDurable(writeEnd);
-    return;
-  }
-  const lastSector = Math.max(0, Math.ceil((writeEnd - start) / SECTOR_BYTES) - 1);
-  const end = outcome === CUT ? start + stream.int(0, lastSector) * SECTOR_BYTES : writeEnd;
-  for (let offset = start; offset < end; offset += SECTOR_BYTES) {
-    if (outcome === TORN && !stream.chance(500_000)) continue;
+  const bytes = (write.value as Uint8Array).length;
+  if (outcome === ONLY_LENGTH && write.index + bytes > target.durableLength)
+    target.makeTruncateDurable(write.index + bytes);
+  for (const { offset, isKept } of drawSectors(write.index, bytes, outcome, stream)) {
+    if (!isKept) continue;
     // If a truncation was lost, the file is longer on the disk. The rest of the cached sector is zeros.
     const sector = new Uint8Array(Math.min(SECTOR_BYTES, Math.max(cached.length, target.durableLength) - offset));
     sector.set(cached.read(offset, SECTOR_BYTES));

@@ -7,8 +7,9 @@
  */
 import type { RandomStream } from '../random/stream.ts';
 import type { Survivors } from '../values/survivors.ts';
+import { SECTOR_BYTES } from './damage.ts';
 
-// What can happen to one change. `enum survival` in the supervisor's `protocol.h` has the same numbers.
+// What can happen to one change.
 export const LOST = 0;
 export const KEPT = 1;
 /** Each sector of a file write is kept or lost, or a log record is unreadable. */
@@ -32,6 +33,11 @@ export interface Change {
   readonly isBarrier?: boolean;
 }
 
+export interface Sector {
+  readonly offset: number;
+  readonly isKept: boolean;
+}
+
 /** Randomly decides what happens to each change. `changes` must not be empty, and starts with the oldest. */
 export function drawSurvivals(changes: readonly Change[], survives: Survivors, stream: RandomStream): Survival[] {
   if (survives === 'nothing') return changes.map(() => LOST);
@@ -41,6 +47,17 @@ export function drawSurvivals(changes: readonly Change[], survives: Survivors, s
   const drawInBatch = { metadata: drawMetadata, subset: drawSubset, unordered: drawUnordered }[survives];
   const inBatch = drawInBatch(changes.slice(start, end), stream);
   return changes.map((_, position) => (position < start ? KEPT : (inBatch[position - start] ?? LOST)));
+}
+
+/** Randomly decides which sectors of a file write survive, given the write's `outcome`. */
+export function drawSectors(offset: number, bytes: number, outcome: Survival, stream: RandomStream): Sector[] {
+  const start = offset - (offset % SECTOR_BYTES);
+  const count = Math.ceil((offset + bytes - start) / SECTOR_BYTES);
+  const keptCount = outcome === CUT ? stream.int(0, Math.max(0, count - 1)) : 0;
+  return Array.from({ length: count }, (_, position) => ({
+    offset: start + position * SECTOR_BYTES,
+    isKept: outcome === TORN ? stream.chance(500_000) : outcome === KEPT || position < keptCount,
+  }));
 }
 
 function drawPrefix(changes: readonly Change[], stream: RandomStream): Survival[] {

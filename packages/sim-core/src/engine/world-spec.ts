@@ -71,6 +71,8 @@ export interface WorldSpec {
   readonly network: NetworkOptions;
   /** Default disk options. */
   readonly disk: DiskOptions;
+  /** Whether a sync that saves one directory change also saves all earlier ones. Default: false. */
+  readonly hasOrderedWrites?: boolean;
   /** Functions that find the node with each role when a fault starts. Returning undefined skips the fault. */
   readonly roles?: Readonly<Record<string, (view: WorldView) => NodeId | undefined>>;
   /** Limits how many nodes faults may damage or impair. A fault that exceeds the budget does not start. */

@@ -163,6 +163,8 @@ export interface ExploreScope {
    * such states.
    */
   readonly losesMessages: boolean;
+  /** The scenario's checks and options that the search ignores, such as `progress()`. Default: none. */
+  readonly ignored?: readonly string[];
   /** Groups of interchangeable nodes. Default: none. */
   readonly symmetric?: readonly (readonly NodeId[])[];
   /** Whether handlers may read clocks, which are frozen during the search. By default, such handlers are rejected. */

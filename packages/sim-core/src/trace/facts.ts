@@ -45,8 +45,14 @@ export type ProgramEndFact =
 
 /** An unsynced change to a file that isn't on a simulated disk, such as a real server's data file. */
 export type UnsyncedChange =
-  /** `isTorn` is set if only some of the write's sectors survived a power loss. */
-  | { readonly type: 'write'; readonly name: string; readonly bytes: number; readonly isTorn?: boolean }
+  /** In a list of lost writes, `isTorn` is set if other sectors of the same write have survived. */
+  | {
+      readonly type: 'write';
+      readonly name: string;
+      readonly offset: number;
+      readonly bytes: number;
+      readonly isTorn?: boolean;
+    }
   /** A file was truncated or extended to a length of `bytes`. */
   | { readonly type: 'resize'; readonly name: string; readonly bytes: number }
   /** A rename. `from` is null for a creation, and `to` for a deletion. */
@@ -79,7 +85,11 @@ export interface PastFileCall {
   readonly dest?: string;
   /** The number of bytes to write. */
   readonly bytes?: number;
-  /** How many successive writes this one stands for, if several. They needn't be adjacent in the file. */
+  /** Where the write starts. Absent if it stands for several writes that aren't adjacent. */
+  readonly offset?: number;
+  /** The new length, for `truncate`. */
+  readonly length?: number;
+  /** How many successive writes this one stands for, if several. */
   readonly count?: number;
   /** Set if a fault made it fail, cut it short, or stopped the program before it returned. */
   readonly error?: 'EIO' | 'ENOSPC' | 'short' | 'unfinished';

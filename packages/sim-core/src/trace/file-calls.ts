@@ -1,17 +1,25 @@
 /** Joins and describes a Linux program's file operations, for traces and reports. */
-import { counted } from '../values/counts.ts';
+import { counted, grouped } from '../values/counts.ts';
 import type { PastFileCall } from './facts.ts';
 
 /** Returns a single write for two successful writes in a row to the same file. Returns undefined for other calls. */
 export function joinWrites(first: PastFileCall | undefined, second: PastFileCall): PastFileCall | undefined {
   if (first?.bytes === undefined || second.bytes === undefined || first.path !== second.path) return undefined;
   if ((first.error ?? second.error) !== undefined) return undefined;
-  return { ...second, bytes: first.bytes + second.bytes, count: (first.count ?? 1) + 1 };
+  const { offset, ...joined } = { ...first, bytes: first.bytes + second.bytes, count: (first.count ?? 1) + 1 };
+  return offset !== undefined && offset + first.bytes === second.offset ? { ...joined, offset } : joined;
 }
 
-/** Returns text such as `write 12 bytes to wal (cut short)`. */
-export function describeFileCall({ syscall, path, dest, bytes, count, error }: PastFileCall): string {
-  const object = bytes === undefined ? path : `${counted(bytes, 'byte')} to ${path}`;
+/** Returns text such as `write 12 bytes to wal at offset 40 (cut short)`. */
+export function describeFileCall(call: PastFileCall): string {
+  const { syscall, count, error } = call;
   const result = error === 'short' ? 'cut short' : (error ?? (count && `in ${count} calls`));
-  return `${syscall} ${object}${dest === undefined ? '' : ` to ${dest}`}${result === undefined ? '' : ` (${result})`}`;
+  return `${syscall} ${describeArguments(call)}${result === undefined ? '' : ` (${result})`}`;
+}
+
+function describeArguments({ path, dest, bytes, offset, length }: PastFileCall): string {
+  if (dest !== undefined) return `${path} to ${dest}`;
+  if (length !== undefined) return `${path} to ${counted(length, 'byte')}`;
+  if (bytes === undefined) return path;
+  return `${counted(bytes, 'byte')} to ${path}${offset === undefined ? '' : ` at offset ${grouped(offset)}`}`;
 }

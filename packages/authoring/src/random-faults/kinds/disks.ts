@@ -1,5 +1,5 @@
 /** Generators for disk faults. */
-import { MILLISECOND, SECOND, type DelayShape, type Fault, type Micros } from '@barksim/sim-core';
+import { MILLISECOND, SECOND, type DelayShape, type Fault, type Micros, type Target } from '@barksim/sim-core';
 import { drawServer, drawServerId, drawServers, hasFeature, type FaultDrawing } from './drawing.ts';
 import type { Generators } from './generator.ts';
 
@@ -36,9 +36,7 @@ export const DISKS: Generators = {
     drawFields(drawing) {
       const { cluster, random } = drawing;
       const nodes = drawServers(drawing);
-      // As after a `call-fault`, a Linux program needs a restart, and any other may get one.
-      const needsRestart = cluster.nodeKinds?.some(({ isBlackBox }) => isBlackBox) === true;
-      const restarts = cluster.allowsKills === true && (needsRestart || random.chance(500_000));
+      const restarts = mustRestart(drawing, nodes) || (cluster.allowsKills === true && random.chance(500_000));
       const window = endBeforeRestarts(drawing);
       // Records that are appended between the error and the restart can end up behind a partial one.
       const restart = restarts && {
@@ -81,7 +79,15 @@ export const DISKS: Generators = {
 };
 
 function drawErrors(drawing: FaultDrawing, ppms: readonly number[]) {
-  return { nodes: drawServers(drawing), ppm: drawing.random.pick(ppms), ...endBeforeRestarts(drawing) };
+  const nodes = drawServers(drawing);
+  const restarts = mustRestart(drawing, nodes);
+  return { nodes, ppm: drawing.random.pick(ppms), ...endBeforeRestarts(drawing), ...(restarts && { restarts }) };
+}
+
+/** As after a `call-fault`, a Linux program needs a restart after a disk error, because it may stop serving. */
+function mustRestart({ cluster }: FaultDrawing, targets: readonly Target[]): boolean {
+  const nodes = targets.flatMap((target) => (typeof target === 'number' ? target : cluster.servers));
+  return cluster.allowsKills === true && nodes.some((node) => cluster.nodeKinds?.[node]!.isBlackBox === true);
 }
 
 function drawMisdirection(drawing: FaultDrawing) {

@@ -59,9 +59,9 @@ export function onHeartbeat(master: Master, message: ReportOf<'heartbeat'>, serv
 
 /** Replaces the server's pending replicas, or only adds to them if the heartbeat may predate an abandoned clone. */
 function recordPending({ leading }: Master, server: NodeId, { pending, reportedAt }: ReportOf<'heartbeat'>): void {
-  const { handles = [], abandonedAt = 0 } = leading.pendingReplicas.get(server) ?? {};
-  const kept = reportedAt > abandonedAt ? [] : handles;
-  leading.pendingReplicas.set(server, { handles: [...kept, ...pending], abandonedAt });
+  const { handles = [], staleUntil = 0 } = leading.pendingReplicas.get(server) ?? {};
+  const kept = reportedAt > staleUntil ? [] : handles;
+  leading.pendingReplicas.set(server, { handles: [...kept, ...pending], staleUntil });
 }
 
 function applyReport(master: Master, server: NodeId, sentAt: Micros, report: ReplicaReport): void {

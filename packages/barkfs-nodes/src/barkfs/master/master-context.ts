@@ -66,6 +66,6 @@ export function sendOrder(master: Master, server: NodeId, order: OrderBody): voi
 export function abandonClone({ leading }: MasterNode, coordination: ChunkCoordination): void {
   const { target } = coordination.clone!;
   const handles = [...(leading.pendingReplicas.get(target)?.handles ?? []), coordination.handle];
-  leading.pendingReplicas.set(target, { handles, abandonedAt: leading.servers.get(target)?.newestSentAt ?? 0 });
+  leading.pendingReplicas.set(target, { handles, staleUntil: leading.servers.get(target)?.newestSentAt ?? 0 });
   coordination.clone = null;
 }

@@ -170,10 +170,10 @@ export interface VersionRound {
 export interface PendingReplicas {
   readonly handles: readonly ChunkHandle[];
   /**
-   * The server's `newestSentAt` when the master last abandoned one of its clones. A heartbeat may be older than that
-   * clone unless its `reportedAt` is higher.
+   * A heartbeat whose `reportedAt` is no higher than this may predate an abandoned clone. It's the server's
+   * `newestSentAt` when the master last abandoned one.
    */
-  readonly abandonedAt: Micros;
+  readonly staleUntil: Micros;
 }
 
 export interface ActiveClone {

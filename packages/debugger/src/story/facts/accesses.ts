@@ -51,29 +51,19 @@ export function listChanges(facts: readonly Fact[], node: string, path: string):
   return changes.filter(({ call }) => names.has(call.file!.path));
 }
 
-/** Like `findErasureIn`, for the file that a traced call has written. */
-export function findErasure(facts: readonly Fact[], write: CallFact): CallFact[] {
-  const later = listFileChanges(facts, write.node).filter(({ at }) => at.order > write.at.order);
-  return findErasureIn(later, write.call.file!.path, ({ call }) => call.file!);
-}
-
 /**
- * Returns the first call that truncated, replaced or deleted a file, or an empty list if none did. If the file was
- * renamed in between, the list starts with the last rename.
+ * Returns the first later call that truncated, replaced or deleted the file that a call has written, or an empty list
+ * if none did. If the file was renamed in between, the list starts with the last rename.
  */
-export function findErasureIn<Call>(
-  calls: readonly Call[],
-  firstName: string,
-  changeOf: (call: Call) => { readonly action: string; readonly path: string; readonly to?: string | undefined },
-): Call[] {
-  let moves: Call[] = [];
-  let name = firstName;
-  for (const call of calls) {
-    const { action, path, to } = changeOf(call);
-    if (to === name || (path === name && ERASING.has(action))) return [...moves, call];
+export function findErasure(facts: readonly Fact[], write: CallFact): CallFact[] {
+  let moves: CallFact[] = [];
+  let name = write.call.file!.path;
+  for (const later of listFileChanges(facts, write.node).filter(({ at }) => at.order > write.at.order)) {
+    const { action, path, to } = later.call.file!;
+    if (to === name || (path === name && ERASING.has(action))) return [...moves, later];
     if (path !== name || to === undefined) continue;
     name = to;
-    moves = [call];
+    moves = [later];
   }
   return [];
 }

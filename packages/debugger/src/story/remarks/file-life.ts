@@ -6,7 +6,7 @@ import type { Micros, PastFileCall } from '@barksim/sim-core';
 import { describeFileCall, joinWrites } from '@barksim/sim-core/internal';
 import type { Narration } from '../../model/narration.ts';
 import { factOf } from '../../model/trace-facts.ts';
-import { findErasureIn, isWrite } from '../facts/accesses.ts';
+import { isWrite } from '../facts/accesses.ts';
 import { END_OF_EVENT, hasFailed, isLife, isNetworkCall, type Fact, type Moment } from '../facts/facts.ts';
 import { sends } from '../facts/values.ts';
 import type { OrderedLine } from '../sentences/call-lines.ts';
@@ -64,18 +64,20 @@ function listFileCalls(events: Narration['events'], node: string): TimedCall[] {
  * new name. A truncation only counts if there is no such call, because it may just as well make the file longer.
  */
 function findRemoval(earlier: readonly TimedCall[], later: readonly TimedCall[]): TimedCall | undefined {
-  const findIn = (calls: readonly TimedCall[]): TimedCall | undefined => {
-    const erasures = calls.flatMap((timed, position) => {
-      if (timed.call.syscall !== 'write' || !earlier.includes(timed)) return [];
-      return findErasureIn(calls.slice(position + 1), timed.call.path, changeOf).slice(-1);
-    });
-    return later.find((timed) => erasures.includes(timed));
-  };
-  const done = [...earlier, ...later].filter(({ call }) => call.error === undefined);
-  return findIn(done.filter(({ call }) => call.syscall !== 'truncate')) ?? findIn(done);
+  const names = new Set<string>();
+  let truncation: TimedCall | undefined;
+  for (const [position, timed] of [...earlier, ...later].entries()) {
+    const { syscall, path, dest, error } = timed.call;
+    if (error !== undefined) continue;
+    const isLater = position >= earlier.length;
+    if (syscall === 'write' && !isLater) names.add(path);
+    if (syscall === 'truncate' && isLater && names.has(path)) truncation ??= timed;
+    const isErased = names.delete((syscall === 'unlink' ? path : dest) ?? '');
+    if (isErased && isLater) return timed;
+    if (dest !== undefined && names.delete(path)) names.add(dest);
+  }
+  return truncation;
 }
-
-const changeOf = ({ call }: TimedCall) => ({ action: call.syscall, path: call.path, to: call.dest });
 
 /** Lists the last few calls at the time of the last one, and marks the syncs that haven't finished by `untilMicros`. */
 function toLines(node: string, title: string, timed: readonly TimedCall[], untilMicros: Micros): OrderedLine[] {

@@ -96,7 +96,8 @@ static const struct policy POLICIES[] = {
   HANDLED(epoll_pwait), HANDLED(epoll_pwait2),
 
   /* Reads, writes and syncs */
-  KERNEL(pread64), KERNEL(preadv), KERNEL(lseek),
+  KERNEL(lseek),
+  HANDLED_BY(pread64, read_from_disk), HANDLED_BY(preadv, read_from_disk),
   HANDLED(read), HANDLED(readv), HANDLED(write), HANDLED(writev), HANDLED(pwrite64), HANDLED(pwritev),
   HANDLED(ftruncate), HANDLED(fallocate), HANDLED(fsync), HANDLED(fdatasync), HANDLED(sync),
   HANDLED_BY(syncfs, on_sync), HANDLED(msync), HANDLED(flock), HANDLED(sendfile),

@@ -14,7 +14,7 @@
 enum { LOCK_RETRY_NANOS = 10 * MILLISECOND };
 
 int64_t sync_nanos;
-bool sync_lies;
+enum sync_rules sync_rules;
 
 static void close_disk_file(struct file *file) { free(((struct disk_file *)file)->listing); }
 
@@ -51,10 +51,11 @@ static long await_sync(struct disk_file *file, enum sync_kind kind) {
   struct call *call = &current->call;
   if (!call->is_retry) {
     call->sync_end_nanos = request_nanos + sync_nanos;
-    bool has_effect = !sync_lies && (file == NULL || file->area == AREA_DATA);
+    bool has_effect = !(sync_rules & SYNC_LIES) && (file == NULL || file->area == AREA_DATA);
     if (has_effect) {
       collect_stores(file == NULL ? 0 : file->status.st_ino, 0, MAX_OFFSET);
       call->sync_scope = scope_of_sync(file == NULL ? NULL : &file->status, kind);
+      call->sync_scope.is_ordered = sync_rules & SYNC_ORDERS_ENTRIES;
     }
     reply(RECORD_SYNCED, 0);
   }
@@ -66,7 +67,7 @@ static long sync_descriptor(int fd, enum sync_kind kind) {
   if (current->call.is_retry) return await_sync(file, kind);
   if (file == NULL) return wrong_file(fd, EINVAL);
   /* A sync that is going to fail takes its time too. */
-  return file->area == AREA_DATA && report_descriptor_call("fsync", fd) == HOLD ? HOLD : await_sync(file, kind);
+  return file->area == AREA_DATA && report_sync(fd) == HOLD ? HOLD : await_sync(file, kind);
 }
 
 long on_fsync(int fd) { return sync_descriptor(fd, FULL_SYNC); }
@@ -87,6 +88,15 @@ long on_msync(address_t address, size_t length, int flags) {
   if (resolve_text(AT_FDCWD, mapping.name, 0, &path) < 0 || !path.exists) return await_sync(NULL, FULL_SYNC);
   if (report_path_call("fsync", &path, NULL) == HOLD) return HOLD;
   return await_sync(&(struct disk_file){.area = path.area, .status = path.status}, DATA_SYNC);
+}
+
+/* ---- Reads ---- */
+
+long read_from_disk(int fd) {
+  struct disk_file *file = file_of_type(fd, &DISK_FILE);
+  if (file == NULL) return wrong_file(fd, ESPIPE);
+  if (file->area == AREA_DATA) TRY(report_read(fd));
+  return PASS;
 }
 
 /* ---- Writes ---- */
@@ -184,7 +194,7 @@ long on_ftruncate(int fd, off_t length) {
   struct disk_file *file = journaled_file(fd);
   struct resize resize = NO_RESIZE;
   if (file != NULL && length >= 0) {
-    TRY(report_descriptor_call("truncate", fd));
+    TRY(report_ftruncate(fd, length));
     resize = journal_length(real_descriptor_path(fd), file->status.st_ino, length);
   }
   return end_resize(resize, INJECT(SYS_ftruncate, fd, length));

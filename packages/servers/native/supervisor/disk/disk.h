@@ -19,11 +19,14 @@ extern const struct file_type DISK_FILE;
 
 /* The duration of a sync that starts in this request. */
 extern int64_t sync_nanos;
-/* Whether that sync reports success without making anything durable. */
-extern bool sync_lies;
+/* What that sync saves. */
+extern enum sync_rules sync_rules;
 
 /* A special offset that means "write at the file's current position". */
 enum { AT_POSITION = -1 };
+
+/* Lets the current call read a real file, unless a fault makes it fail. */
+long read_from_disk(int fd);
 
 /* Runs the current call, which writes `length` bytes to a real file. */
 long write_to_disk(int fd, size_t length, off_t offset);

@@ -7,7 +7,7 @@ enum file_reports file_reports;
 static off_t used_bytes;
 
 static bool must_report(void) {
-  return file_reports != REPORT_NOTHING && !current->call.decision.is_made && !current->call.is_retry;
+  return file_reports & REPORT_CHANGES && !current->call.decision.is_made && !current->call.is_retry;
 }
 
 static long report(const char *name, const char *real, const char *new_real, const char *numbers) {
@@ -30,7 +30,22 @@ static long report_open_file(const char *name, int fd, const char *numbers) {
   return report(name, real, NULL, numbers);
 }
 
-long report_descriptor_call(const char *name, int fd) { return report_open_file(name, fd, ""); }
+long report_sync(int fd) { return report_open_file("fsync", fd, ""); }
+
+long report_read(int fd) { return file_reports & REPORT_READS ? report_open_file("read", fd, "") : 0; }
+
+static const char *format_length(off_t length) {
+  static char text[32];
+  snprintf(text, sizeof text, "%ld", length);
+  return text;
+}
+
+long report_truncate(const struct path *path, off_t length) {
+  if (path->area != AREA_DATA || !must_report()) return -current->call.decision.error;
+  return report("truncate", path->real, NULL, format_length(length));
+}
+
+long report_ftruncate(int fd, off_t length) { return report_open_file("truncate", fd, format_length(length)); }
 
 static int add_length(const char *real, const struct stat *status, int type, struct FTW *place) {
   if (S_ISREG(status->st_mode)) used_bytes += status->st_size;
@@ -39,7 +54,7 @@ static int add_length(const char *real, const struct stat *status, int type, str
 
 static off_t count_used_bytes(void) {
   used_bytes = 0;
-  if (file_reports == REPORT_CALLS_AND_USAGE) visit_data_files(add_length);
+  if (file_reports & REPORT_USAGE) visit_data_files(add_length);
   return used_bytes;
 }
 

@@ -172,9 +172,20 @@ static void free_change(struct change *change) {
   if (change->file != NULL) release_dirty_file(change->file);
 }
 
+/* A removed directory has no backup, so the real file system may give its number to another file. */
+static void forget_directory(ino_t inode) {
+  for (struct change *change = changes; change < changes + change_count; change += 1) {
+    ino_t *numbers[] = {&change->inode, &change->removed_inode, &change->from_directory, &change->to_directory};
+    for (size_t i = 0; i < sizeof numbers / sizeof *numbers; i += 1)
+      if (*numbers[i] == inode) *numbers[i] = 0;
+  }
+}
+
 long confirm_change(long result) {
+  struct change *change = &changes[change_count - 1];
   if (result < 0) free_change(&changes[--change_count]);
-  else if (changes[change_count - 1].kind == CHANGE_WRITE) changes[change_count - 1].length = result;
+  else if (change->kind == CHANGE_WRITE) change->length = result;
+  else if (S_ISDIR(change->removed_mode)) forget_directory(change->removed_inode);
   return result;
 }
 
@@ -203,12 +214,6 @@ long rename_with_journal(const struct path *from, const struct path *to) {
 
 /* ---- Syncs ---- */
 
-/* Whether the change is to one of the inode's names or, for a directory, to a name inside it. */
-static bool is_entry_of(const struct change *change, ino_t inode) {
-  if (change->kind != CHANGE_ENTRY) return false;
-  return change->inode == inode || change->from_directory == inode || change->to_directory == inode;
-}
-
 static bool has_new_length(ino_t inode) {
   for (const struct change *change = changes; change < changes + change_count; change += 1) {
     if (change->inode != inode || change->kind == CHANGE_ENTRY) continue;
@@ -220,23 +225,52 @@ static bool has_new_length(ino_t inode) {
 struct sync_scope scope_of_sync(const struct stat *status, enum sync_kind kind) {
   uint64_t last = next_number - 1;
   if (status == NULL) return (struct sync_scope){.last_entry = last, .last_write = last};
-  struct sync_scope scope = {.last_write = last, .inode = status->st_ino};
-  bool covers_renames = kind == FULL_SYNC || S_ISDIR(status->st_mode) || has_new_length(scope.inode);
-  for (const struct change *change = changes; change < changes + change_count; change += 1)
-    if (is_entry_of(change, scope.inode) && (covers_renames || change->is_first_name))
-      scope.last_entry = change->number;
-  return scope;
+  bool covers_renames = kind == FULL_SYNC || S_ISDIR(status->st_mode) || has_new_length(status->st_ino);
+  return (struct sync_scope){last, last, status->st_ino, covers_renames};
 }
 
-static bool covers(struct sync_scope scope, const struct change *change) {
-  if (change->kind == CHANGE_ENTRY) return change->number <= scope.last_entry;
-  return change->number <= scope.last_write && (scope.inode == 0 || scope.inode == change->inode);
+static bool concerns(struct sync_scope scope, const struct change *change) {
+  if (change->number > (change->kind == CHANGE_ENTRY ? scope.last_entry : scope.last_write)) return false;
+  if (scope.inode == 0 || scope.inode == change->from_directory || scope.inode == change->to_directory) return true;
+  return scope.inode == change->inode && (change->kind != CHANGE_ENTRY || scope.covers_renames || change->is_first_name);
+}
+
+/* Whether two paths are equal, or one is inside the other. Either may be NULL. */
+static bool overlap(const char *one, const char *other) {
+  if (one == NULL || other == NULL) return false;
+  size_t length = MIN(strlen(one), strlen(other));
+  return strncmp(one, other, length) == 0 && strchr("/", one[length]) != NULL && strchr("/", other[length]) != NULL;
+}
+
+static bool involves(const struct change *entry, ino_t inode, const char *real) {
+  bool has_inode = inode != 0 && (inode == entry->inode || inode == entry->removed_inode);
+  return has_inode || overlap(entry->from, real) || overlap(entry->to, real);
+}
+
+static bool depends_on(const struct change *later, const struct change *earlier) {
+  return involves(later, earlier->inode, earlier->from) || involves(later, earlier->removed_inode, earlier->to);
+}
+
+/* Marks the changes that concern the synced file, and the earlier entry changes that those depend on. */
+static void mark_covered(struct sync_scope scope) {
+  const struct change **entries = allocate(change_count * sizeof *entries);
+  size_t entry_count = 0;
+  for (size_t i = change_count; i-- > 0;) {
+    struct change *change = &changes[i];
+    change->is_covered = concerns(scope, change);
+    if (change->kind != CHANGE_ENTRY) continue;
+    for (size_t later = 0; later < entry_count && !change->is_covered; later += 1)
+      change->is_covered = scope.is_ordered || depends_on(entries[later], change);
+    if (change->is_covered) entries[entry_count++] = change;
+  }
+  free(entries);
 }
 
 void make_durable(struct sync_scope scope) {
+  mark_covered(scope);
   size_t left = 0;
   for (size_t i = 0; i < change_count; i += 1) {
-    if (covers(scope, &changes[i])) free_change(&changes[i]);
+    if (changes[i].is_covered) free_change(&changes[i]);
     else changes[left++] = changes[i];
   }
   change_count = left;

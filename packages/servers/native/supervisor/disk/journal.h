@@ -2,12 +2,13 @@
  * Tracks the changes under /data that aren't durable yet. The real files play the role of the page cache, so they
  * contain every change, even after a kill. The journal stores what is needed to undo them on power loss.
  *
- * A sync covers the changes made before it started, and makes them durable when it finishes. Directory entry changes
- * become durable in order, as on ext4 and XFS.
+ * A sync covers the changes made before it started, and makes them durable when it finishes. `entry-journal.ts` has the
+ * same rules for Node.js processes.
  *
- * - Syncing a file covers its contents, its length, and all entry changes up to the last one for that file.
- * - A data sync only covers entry changes up to the file's creation, unless the file has a new length.
- * - Syncing a directory covers all entry changes up to the last one for that directory, or inside it.
+ * - Syncing a file covers its contents, its length and its names.
+ * - A data sync only covers the file's first name, unless the file has a new length.
+ * - Syncing a directory covers its own name and its entries.
+ * - An entry change needs the earlier ones to the same file or name, and to the directories above and below it.
  * - sync and syncfs cover everything.
  *
  * Permissions aren't tracked. Stores to shared mappings are detected by disk/mapped-files.h.
@@ -54,6 +55,8 @@ struct change {
   /* The mode of the removed or replaced entry, or 0. Removed files are backed up. */
   mode_t removed_mode;
   ino_t removed_inode;
+  /* Only used during `make_durable`. */
+  bool is_covered;
 };
 
 /* The unsynced changes, oldest first. */

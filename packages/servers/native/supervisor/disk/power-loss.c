@@ -1,6 +1,5 @@
 #include "disk/power-loss.h"
 
-#include "core/random.h"
 #include "disk/journal.h"
 
 /* Sector writes are atomic. Databases rely on this when they rewrite a log page. */
@@ -8,21 +7,22 @@ enum { SECTOR_BYTES = 512 };
 
 /* ---- Listing ---- */
 
-static void reply_with_change(const char *type, const char *first, const char *second, off_t length) {
+static void reply_with_change(const char *type, const char *real, const char *detail, off_t length) {
   char text[3 * PATH_MAX];
-  int count = snprintf(text, sizeof text, "%s%c%s%c%s", type, '\0', data_name(first), '\0', data_name(second));
+  int count = snprintf(text, sizeof text, "%s%c%s%c%s", type, '\0', data_name(real), '\0', detail);
   reply_with(RECORD_UNSYNCED, length, text, count);
 }
 
 static void list_file_change(const struct change *change) {
-  char real[PATH_MAX] = "";
+  char real[PATH_MAX] = "", offset[32] = "";
   require(readlink(own_descriptor_path(change->file->fd), real, sizeof real - 1) > 0, "find the name of a file");
-  reply_with_change(change->kind == CHANGE_WRITE ? "write" : "resize", real, NULL, change->length);
+  if (change->kind == CHANGE_WRITE) snprintf(offset, sizeof offset, "%ld", change->overwritten.offset);
+  reply_with_change(change->kind == CHANGE_WRITE ? "write" : "resize", real, offset, change->length);
 }
 
 void list_unsynced(void) {
   for (size_t i = 0; i < change_count; i += 1) {
-    if (changes[i].kind == CHANGE_ENTRY) reply_with_change("entry", changes[i].from, changes[i].to, 0);
+    if (changes[i].kind == CHANGE_ENTRY) reply_with_change("entry", changes[i].from, data_name(changes[i].to), 0);
     else list_file_change(&changes[i]);
   }
 }
@@ -53,47 +53,49 @@ static struct extent read_sectors_of(const struct change *write) {
   return read_extent(write->file->fd, offset - offset % SECTOR_BYTES, roundup(offset + write->length, SECTOR_BYTES));
 }
 
-static void write_some_sectors(int fd, struct extent sectors, uint64_t seed) {
-  for (size_t at = 0; at < sectors.length; at += SECTOR_BYTES) {
+static void write_kept_sectors(int fd, struct extent sectors, const char *fates) {
+  for (size_t at = 0; at < sectors.length && *fates != '\0'; at += SECTOR_BYTES) {
     struct extent sector = {sectors.offset + at, MIN(SECTOR_BYTES, sectors.length - at), sectors.bytes + at};
-    if (mix_bits(seed << 32 | at) & 1) write_extent(fd, sector);
+    if (*fates++ == SURVIVAL_KEPT) write_extent(fd, sector);
   }
-}
-
-static void write_first_sectors(int fd, struct extent sectors, uint64_t seed) {
-  if (sectors.length == 0) return;
-  sectors.length = mix_bits(seed) % howmany(sectors.length, SECTOR_BYTES) * SECTOR_BYTES;
-  write_extent(fd, sectors);
 }
 
 static void extend_to(int fd, off_t length) {
   if (lseek(fd, 0, SEEK_END) < length) require_restored(ftruncate(fd, length) == 0);
 }
 
-static void redo_file_change(const struct change *change, struct extent sectors, enum survival fate, uint32_t seed) {
+/* What survives of one change. */
+struct survivor {
+  /* The change's word in REQUEST_LOSE_POWER. */
+  const char *fates;
+  struct extent sectors;
+};
+
+static void redo_file_change(const struct change *change, struct survivor survivor) {
   int fd = change->file->fd;
-  if (change->kind == CHANGE_RESIZE) require_restored(ftruncate(fd, change->length) == 0);
-  else if (fate == SURVIVAL_TORN) write_some_sectors(fd, sectors, seed);
-  else if (fate == SURVIVAL_CUT) write_first_sectors(fd, sectors, seed);
-  else if (fate == SURVIVAL_ONLY_LENGTH) extend_to(fd, change->overwritten.offset + change->length);
-  else write_extent(fd, sectors);
+  if (*survivor.fates == SURVIVAL_ONLY_LENGTH) extend_to(fd, change->overwritten.offset + change->length);
+  else if (change->kind == CHANGE_WRITE) write_kept_sectors(fd, survivor.sectors, survivor.fates);
+  else if (*survivor.fates == SURVIVAL_KEPT) require_restored(ftruncate(fd, change->length) == 0);
 }
 
 /* Rolls files back to their durable state, saving each surviving write along the way, then reapplies the survivors. */
-void lose_power(const char *survivals, size_t count, uint32_t seed) {
+void lose_power(char *words) {
   open_dirty_files_for_writing();
-  if (count != change_count) fail(RECORD_FAILED, 0, "a power loss lists %zu of %zu changes", count, change_count);
-  struct extent *sectors = allocate(count * sizeof *sectors);
-  for (size_t i = count; i-- > 0;) {
-    if (changes[i].kind == CHANGE_WRITE && survivals[i] != SURVIVAL_LOST) sectors[i] = read_sectors_of(&changes[i]);
+  struct survivor *survivors = allocate(change_count * sizeof *survivors);
+  for (size_t i = 0; i < change_count; i += 1) {
+    survivors[i].fates = strsep(&words, " ");
+    if (survivors[i].fates == NULL) fail(RECORD_FAILED, 0, "a power loss lists %zu of %zu changes", i, change_count);
+  }
+  for (size_t i = change_count; i-- > 0;) {
+    bool keeps_any = strchr(survivors[i].fates, SURVIVAL_KEPT) != NULL;
+    if (changes[i].kind == CHANGE_WRITE && keeps_any) survivors[i].sectors = read_sectors_of(&changes[i]);
     if (changes[i].kind != CHANGE_ENTRY) undo_file_change(&changes[i]);
-    else if (survivals[i] == SURVIVAL_LOST) undo_entry(&changes[i]);
+    else if (!keeps_any) undo_entry(&changes[i]);
   }
-  for (size_t i = 0; i < count; i += 1) {
-    if (changes[i].kind == CHANGE_ENTRY || survivals[i] == SURVIVAL_LOST) continue;
-    redo_file_change(&changes[i], sectors[i], survivals[i], seed + i);
-    free(sectors[i].bytes);
+  for (size_t i = 0; i < change_count; i += 1) {
+    if (changes[i].kind != CHANGE_ENTRY) redo_file_change(&changes[i], survivors[i]);
+    free(survivors[i].sectors.bytes);
   }
-  free(sectors);
+  free(survivors);
   clear_journal();
 }

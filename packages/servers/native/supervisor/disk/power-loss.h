@@ -5,4 +5,4 @@
 
 /* These handle REQUEST_LIST_UNSYNCED and REQUEST_LOSE_POWER. */
 void list_unsynced(void);
-void lose_power(const char *survivals, size_t count, uint32_t seed);
+void lose_power(char *words);

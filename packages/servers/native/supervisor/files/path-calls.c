@@ -64,7 +64,8 @@ long on_openat(int directory_fd, address_t name, int flags, mode_t mode) {
   if (path.file != NULL) return add_descriptor(retain_file(path.file), flags);
   if (path.area == AREA_RANDOM) return add_descriptor(create_file(&RANDOM_DEVICE, sizeof(struct file), flags), flags);
   if (path.area == AREA_INVENTED) refresh_invented_file(path.virtual);
-  if (!path.exists || flags & O_TRUNC) TRY(report_path_call(path.exists ? "truncate" : "create", &path, NULL));
+  if (!path.exists) TRY(report_path_call("create", &path, NULL));
+  else if (flags & O_TRUNC) TRY(report_truncate(&path, 0));
   struct resize resize = path.exists && flags & O_TRUNC ? begin_resize(&path, 0) : NO_RESIZE;
   long fd = INJECT(SYS_openat, AT_FDCWD, lend_path(&path), flags & ~SIMULATED_FLAGS, masked(mode));
   TRY(end_resize(resize, fd));
@@ -155,7 +156,7 @@ static long resolve_writable(int directory_fd, address_t name, int flags, struct
 long on_truncate(address_t name, off_t length) {
   struct path path;
   TRY(resolve_writable(AT_FDCWD, name, 0, &path));
-  TRY(report_path_call("truncate", &path, NULL));
+  TRY(report_truncate(&path, length));
   struct resize resize = begin_resize(&path, length);
   return end_resize(resize, result_of(truncate(path.real, length)));
 }

@@ -121,7 +121,7 @@ static struct file *file_of_call(int fd) { return current->call.file != NULL ? c
 static long read_file(int fd, int flags) {
   struct file *file = file_of_call(fd);
   if (file == NULL || (file->flags & O_ACCMODE) == O_WRONLY) return -EBADF;
-  if (file->type == &DISK_FILE) return PASS;
+  if (file->type == &DISK_FILE) return read_from_disk(fd);
   if (is_udp(file) && total_length > 0) return without_excess(receive_from(file, flags), flags);
   return file->type->read == NULL ? -EINVAL : transfer(file, POLLIN, flags);
 }

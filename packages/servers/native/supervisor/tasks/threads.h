@@ -30,8 +30,12 @@ typedef bool condition_t(struct thread *thread);
 /* The journal changes that a sync covers, by change number (see disk/journal.h). A zeroed scope covers nothing. */
 struct sync_scope {
   uint64_t last_entry, last_write;
-  /* The file whose writes and resizes are covered, or 0 for all files. */
+  /* The synced file or directory, or 0 for everything. */
   ino_t inode;
+  /* If false, the sync only saves the file's first name. */
+  bool covers_renames;
+  /* Whether saving one entry change also saves all earlier ones. */
+  bool is_ordered;
 };
 
 /* What barksim has decided about a call that changes a file. */

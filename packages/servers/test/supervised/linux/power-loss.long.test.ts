@@ -10,6 +10,7 @@ import {
   failureOf,
   runSeed,
   SECOND,
+  SeededStreams,
   type CallFault,
   type Fault,
   type Scenario,
@@ -40,7 +41,7 @@ const CLIENT = `
   }, phase * 4000));
 `;
 const clientFile = path.join(writeFiles({ 'client.mjs': CLIENT }), 'client.mjs');
-const server = linuxServer({ command, args: ['7000'], port: 7000, files: { a: 'old', 'folder/b': 'other' } });
+const linuxSteps = linuxServer({ command, args: ['7000'], port: 7000, files: { a: 'old', 'folder/b': 'other' } });
 
 const ALWAYS = { nodes: [0], at: 0, until: 10 * SECOND };
 const after = (phase: number, kind: 'crash' | 'kill'): Fault => {
@@ -48,7 +49,8 @@ const after = (phase: number, kind: 'crash' | 'kill'): Fault => {
 };
 const CRASH = after(0, 'crash');
 
-function scenarioOf(phases: string[], faults: Fault[]): Scenario {
+function scenarioOf(phases: string[], kinds: Fault[], { orderedWrites = false, server = linuxSteps } = {}): Scenario {
+  const faults = { kinds, orderedWrites };
   const client = nodeProcess(clientFile, { args: phases, waitFor: ['server:7000'] });
   return defineScenario({ name: 'test/power-loss', nodes: { server, client }, faults, duration: '10s' });
 }
@@ -98,7 +100,14 @@ describe('a power loss', () => {
     ['a rename before a write with O_SYNC', 'rename a new; write-sync new 0 X', '[failed][other][Xld]'],
     ['writes with O_DSYNC or O_SYNC', 'write-dsync a 0 X; write-sync new 0 Y', '[Xld][other][Y]'],
     ['everything before syncfs', 'append a X; rename folder/b new; syncfs', '[oldX][failed][other]'],
-    ['a synced file, and earlier names', 'remove a; append new X; remove folder/b; fsync new', '[failed][other][X]'],
+    ['a synced file, but no other name', 'remove a; append new X; remove folder/b; fsync new', '[old][other][X]'],
+    ['a synced directory, but no other', 'remove folder/b; remove a; fsync .', '[failed][other][failed]'],
+    ["the rename that freed a synced file's name", 'rename a new; append a X; fsync a', '[X][other][old]'],
+    [
+      'the new directory above a synced file',
+      'rename folder moved; mkdir folder; append folder/b X; fsync folder/b',
+      '[old][X][failed]',
+    ],
     ['a move between directories, if one is synced', 'rename folder/b new; fsync folder', '[old][failed][other]'],
     ['a synced name without its data', 'append new X; rename new a; fsync .', '[][other][failed]'],
     [
@@ -129,7 +138,14 @@ describe('a power loss', () => {
     expect(await outcomesOf([steps, 'read a'], { ...CRASH, survives: 'subset' } as Fault)).toContain('[oY]');
   });
 
-  it('never reorders directory entry changes', async () => {
+  it('keeps earlier names too, if the scenario declares `orderedWrites`', async () => {
+    const phases = ['remove a; append new X; remove folder/b; fsync new', READ_ALL];
+    expect((await run(scenarioOf(phases, [CRASH], { orderedWrites: true }), '1')).printed.join('')).toBe(
+      '[failed][other][X]',
+    );
+  });
+
+  it('never reorders unsynced directory entry changes', async () => {
     const phases = ['rename a new; rename folder/b a', READ_ALL];
     const outcomes = await outcomesOf(phases, { ...CRASH, survives: 'subset' } as Fault);
     expect(outcomes).toEqual(['[failed][other][old]', '[old][other][failed]', '[other][failed][old]']);
@@ -167,7 +183,7 @@ describe('a power loss', () => {
     await callFromEventLoop(() => runSeed(scenario, '1', { trace: (line) => void lines.push(line) }));
     expect(lines.find(({ kind }) => kind === 'lost-writes')!.fact).toMatchObject({
       writes: [
-        { type: 'write', name: 'a', bytes: 3 },
+        { type: 'write', name: 'a', offset: 3, bytes: 3 },
         { type: 'resize', name: 'a', bytes: 1 },
         { type: 'entry', from: 'folder/b', to: null },
       ],
@@ -175,7 +191,72 @@ describe('a power loss', () => {
   });
 });
 
+describe('a Node.js process', () => {
+  const NODE_STEPS = `
+    import fs from 'node:fs';
+    import net from 'node:net';
+    const actions = {
+      append: fs.appendFileSync,
+      mkdir: (name) => fs.mkdirSync(name),
+      link: fs.linkSync,
+      rename: fs.renameSync,
+      remove: (name) => (fs.statSync(name).isDirectory() ? fs.rmdirSync(name) : fs.unlinkSync(name)),
+      fsync: (name) => fs.fsyncSync(fs.openSync(name)),
+      fdatasync: (name) => fs.fdatasyncSync(fs.openSync(name)),
+      read: (name) => fs.readFileSync(name, 'utf8'),
+    };
+    const isNew = fs.mkdirSync('/data', { recursive: true }) !== undefined;
+    process.chdir('/data');
+    if (isNew) for (const [name, text] of [['a', 'old'], ['folder/b', 'other']]) {
+      fs.mkdirSync('folder', { recursive: true });
+      fs.writeFileSync(name, text, { flush: true });
+    }
+    net.createServer((socket) => socket.on('error', () => {}).on('data', (line) => {
+      const [verb, ...words] = String(line).trim().split(' ');
+      try { socket.write((actions[verb](...words) ?? '') + '\\n'); } catch { socket.write('failed\\n'); }
+    })).listen(7000);
+  `;
+  const nodeSteps = nodeProcess(path.join(writeFiles({ 'steps.mjs': NODE_STEPS }), 'steps.mjs'));
+  const FILES = ['a', 'b', 'folder/a', 'folder/b', 'new/a', 'new/b', 'folder/new/a'];
+  const FOLDERS = ['folder', 'new', 'folder/new'];
+
+  function drawSteps(seed: number): string {
+    const random = new SeededStreams(String(seed)).stream('steps');
+    const file = (): string => random.pick(FILES);
+    const folder = (): string => random.pick(FOLDERS);
+    const drawStep = (letter: string): string =>
+      random.pick([
+        `append ${file()} ${letter}`,
+        `append ${file()} ${letter}`,
+        `${random.pick(['rename', 'rename', 'link'])} ${file()} ${file()}`,
+        `remove ${random.pick([file(), folder()])}`,
+        `mkdir ${folder()}`,
+        `rename ${folder()} ${folder()}`,
+        `${random.pick(['fsync', 'fdatasync'])} ${random.pick([file(), file(), folder(), '.'])}`,
+      ]);
+    return Array.from('ABCDEFGHIJKLMNOPQRSTUVWXYZ', drawStep).join('; ');
+  }
+
+  it('has the same files as a Linux program after random steps and a power loss', async () => {
+    const inspection = [...FILES.map((name) => `read ${name}`), ...FOLDERS.map((name) => `mkdir ${name}`)].join('; ');
+    for (let seed = 0; seed < 30; seed += 1) {
+      const phases = [drawSteps(seed), inspection];
+      const filesOf = async (server: typeof linuxSteps): Promise<string[]> =>
+        (await run(scenarioOf(phases, [CRASH], { server, orderedWrites: seed % 4 === 0 }), '1')).printed;
+      expect(await filesOf(nodeSteps), phases[0]).toEqual(await filesOf(linuxSteps));
+    }
+  });
+});
+
 describe('a disk fault', () => {
+  it.each([
+    ['read-errors', '[failed][otherY][oldX]'],
+    ['write-errors', '[failed][old][otherY][old]'],
+  ] as const)('%s makes calls on matching files fail', async (kind, expected) => {
+    const phases = ['append a X; append folder/b Y; read a; read folder/b', 'read a'];
+    expect(await readsOf(phases, [{ kind, ...ALWAYS, until: SECOND, ppm: 1_000_000, prefix: 'a' }])).toBe(expected);
+  });
+
   it('makes syncs ineffective until a working sync covers the writes', async () => {
     const steps = 'write-dsync a 0 X; fsync a; append folder/b Y; fsync folder/b; sleep; fsync folder/b';
     const faults: Fault[] = [{ kind: 'sync-lies', ...ALWAYS, until: SECOND }, CRASH];

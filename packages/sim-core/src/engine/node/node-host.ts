@@ -305,6 +305,10 @@ class HostProbe implements RuntimeProbe {
     return this.#node.disk.usePageCache();
   }
 
+  hasOrderedWrites(): boolean {
+    return this.#world.hasOrderedWrites;
+  }
+
   hasHadDiskError(): boolean {
     return this.#node.diskErrorBoot === this.#node.bootCount;
   }

@@ -43,8 +43,8 @@ export function losePower(node: SimNode, { survives = 'nothing' }: WithSurvivors
   node.disk.losePower(survives);
   endRecord?.();
   const writes = contents === undefined ? [] : findLostWrites(contents, node.disk.save());
-  const external = node.disk.external?.losePower(survives) ?? [];
-  traceLostWrites(node, [...writes, ...external], world);
+  const listExternal = node.disk.external?.losePower(survives);
+  if (world.tracer !== null) traceLostWrites(node, [...writes, ...(listExternal?.() ?? [])], world);
   node.hasPower = false;
   if (node.hasExited) {
     // The node boots when power returns, as if its program had still been running.

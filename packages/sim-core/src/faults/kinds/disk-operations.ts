@@ -25,6 +25,23 @@ function operationFields(operation: 'read' | 'write'): readonly FaultField[] {
   ];
 }
 
+export interface DiskErrorFault extends NodesFault {
+  /** Restarts the affected programs at the end, because many storage engines refuse all requests after a disk error. */
+  readonly restarts?: boolean;
+}
+
+const RESTARTS_FIELD = flag('restarts', 'programs that got a disk error are restarted when the fault ends');
+
+const RESTARTING: Pick<FaultDefinition<DiskFullFault | ReadErrorsFault | WriteErrorsFault>, 'problem' | 'end'> = {
+  problem({ restarts, until }) {
+    if (restarts !== true || until !== undefined) return undefined;
+    return 'restarts applies when the fault ends, but it never does: add `until`';
+  },
+  end({ restarts = false }, nodes, world) {
+    if (restarts) for (const node of nodes) restartAfterError(node, node.diskErrorBoot, world);
+  },
+};
+
 export interface SlowDiskFault extends NodesFault {
   readonly kind: 'slow-disk';
   readonly extraMicros: Micros;
@@ -138,13 +155,11 @@ const syncFails: FaultDefinition<SyncFailsFault> = {
 };
 
 /** Limits disk space, as measured by `estimateBytes`. Truncating, deleting and writing smaller values still work. */
-export interface DiskFullFault extends NodesFault {
+export interface DiskFullFault extends DiskErrorFault {
   readonly kind: 'disk-full';
   readonly capacityBytes?: number;
   /** Gives the disk its space back after this time, so that a program keeps running for a while before `restarts`. */
   readonly fullMicros?: Micros;
-  /** Restarts the affected programs at the end, because many storage engines refuse all writes after a disk error. */
-  readonly restarts?: boolean;
 }
 
 const diskFull: FaultDefinition<DiskFullFault> = {
@@ -164,23 +179,17 @@ const diskFull: FaultDefinition<DiskFullFault> = {
       details: '0: no free space',
     },
     optional('fullMicros', 'micros', 'time until there is space again', 'until the fault ends'),
-    flag('restarts', 'programs that got a disk error are restarted when the fault ends'),
+    RESTARTS_FIELD,
   ],
-  problem({ restarts, until }) {
-    if (restarts !== true || until !== undefined) return undefined;
-    return 'restarts applies when the fault ends, but it never does: add `until`';
-  },
+  ...RESTARTING,
   impairs: ({ nodes }) => nodes,
   applyToDisk({ at, capacityBytes = 0, fullMicros = Infinity }, disk, _node, world) {
     disk.addConditions().capacities.push(() => (world.nowMicros < at + fullMicros ? capacityBytes : Infinity));
   },
-  end({ restarts = false }, nodes, world) {
-    if (restarts) for (const node of nodes) restartAfterError(node, node.diskErrorBoot, world);
-  },
 };
 
 /** Makes reads fail at random, so retrying the same read may succeed. */
-export interface ReadErrorsFault extends NodesFault, OperationFilter {
+export interface ReadErrorsFault extends DiskErrorFault, OperationFilter {
   readonly kind: 'read-errors';
 }
 
@@ -189,7 +198,8 @@ const readErrors: FaultDefinition<ReadErrorsFault> = {
   family: 'disks',
   summary: 'some reads fail with EIO',
   source: 'Bairavasundaram et al., An Analysis of Latent Sector Errors in Disk Drives, SIGMETRICS 2007',
-  fields: [NODES_FIELD, ...operationFields('read')],
+  fields: [NODES_FIELD, ...operationFields('read'), RESTARTS_FIELD],
+  ...RESTARTING,
   impairs: ({ nodes }) => nodes,
   applyToDisk({ ppm, prefix = '' }, disk) {
     disk.addConditions().readErrors.push({ ppm, prefix });
@@ -197,7 +207,7 @@ const readErrors: FaultDefinition<ReadErrorsFault> = {
 };
 
 /** Makes writes, truncations and removals fail at random. */
-export interface WriteErrorsFault extends NodesFault, OperationFilter {
+export interface WriteErrorsFault extends DiskErrorFault, OperationFilter {
   readonly kind: 'write-errors';
 }
 
@@ -206,7 +216,8 @@ const writeErrors: FaultDefinition<WriteErrorsFault> = {
   family: 'disks',
   summary: 'some writes fail with EIO and change nothing',
   source: 'Prabhakaran et al., IRON File Systems, SOSP 2005',
-  fields: [NODES_FIELD, ...operationFields('write')],
+  fields: [NODES_FIELD, ...operationFields('write'), RESTARTS_FIELD],
+  ...RESTARTING,
   impairs: ({ nodes }) => nodes,
   applyToDisk({ ppm, prefix = '' }, disk) {
     disk.addConditions().writeErrors.push({ ppm, prefix });
