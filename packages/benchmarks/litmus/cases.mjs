@@ -60,7 +60,7 @@ export const CASES = [
   {
     name: 'disk/other-file-sync',
     mistake: 'relies on the sync of another new file to save its rename, as ext4 happens to do',
-    source: ALICE,
+    source: 'fsync(2)',
     kinds: PROCESSES,
     both: { recover: 'only-record current' },
     buggy: { save: 'overwrite next; fsync next; rename next current; overwrite mark; fsync mark; rename mark done' },

@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { Cluster } from '../cluster-file.ts';
 import { SetupError } from '../setup-error.ts';
 import { lockDirectory } from './directory-lock.ts';
-import { makeDirectory, replaceFile } from './system-calls.ts';
+import { makeDirectory, replaceFile, syncPathNow } from './system-calls.ts';
 
 /** Increment this whenever the on-disk format changes incompatibly. */
 const FORMAT_VERSION = 1;
@@ -31,6 +31,8 @@ export async function claimDisk(owner: DiskOwner): Promise<() => void> {
   try {
     // Another process may have labeled the directory and exited since the first check.
     if (!checkLabel(owner)) replaceFile(path.join(directory, LABEL_FILE), `${JSON.stringify(labelOf(owner))}\n`);
+    // An earlier process may have been killed in `replaceFile`, before it synced its rename.
+    else syncPathNow(directory);
     return unlock;
   } catch (error) {
     unlock();

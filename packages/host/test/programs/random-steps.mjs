@@ -46,6 +46,8 @@ function runRandomStep(disk, kind) {
   else history.ok(id, result);
 }
 
+// Faults only start once a node has booted, but they should hit the creation of the disk too.
+await sleep(1);
 await claimDisk(NODE);
 // Closing the disk doesn't sync it, so each round recovers as if the process had been killed.
 for (;;) {
