@@ -21,7 +21,7 @@ import type { RunRules } from './checks/property.ts';
 import type { Cluster } from './cluster.ts';
 import { ALL_CHECKS, Definition, type Sample } from './definition.ts';
 import { drawPlan, drawWithoutFaults, withLiveness } from './plans/draw-plan.ts';
-import { exploreScope, listIgnored } from './explore-scope.ts';
+import { checkExplorable, exploreScope } from './explore-scope.ts';
 import type { Groups } from './groups.ts';
 import { PROFILING_SEED, runProfiling, type ProfilingSetup } from './profiling-run.ts';
 import { allowsBranches, roundScopeOf, survivorsOf } from './plans/round-scope.ts';
@@ -160,7 +160,7 @@ function describe(definition: Definition): Scenario {
     },
     exploreScope: () =>
       checkArguments(locate, () => {
-        const ignored = listIgnored(definition.options, definition.faultOptions, sample().checks, sample().cluster);
+        const ignored = checkExplorable(definition.options, definition.faultOptions, sample().checks, sample().cluster);
         const scope = exploreScope(explore ?? {}, sample().plan.settings, definition.clusterFor, faults);
         return { ...scope, ignored, losesMessages: mayLose || faults.losesMessages };
       }),

@@ -22,8 +22,11 @@ export interface ExploreOptions<Name extends string, Views> extends Partial<Expl
   readonly stopClocks?: boolean;
 }
 
-/** Returns the parts of the scenario that an exhaustive search ignores. Throws ContractError unless it may. */
-export function listIgnored(
+/**
+ * Throws ContractError if the scenario can't be explored. Returns the parts that the search ignores, which the scenario
+ * has to accept by setting `explore`.
+ */
+export function checkExplorable(
   { explore }: ScenarioOptions<any, any>,
   { draw }: FaultOptions,
   { checkers }: CheckList,
@@ -41,7 +44,7 @@ export function listIgnored(
     ...(draw === undefined ? [] : ['`faults.draw`']),
   ];
   if (ignored.length > 0 && explore === undefined)
-    refuse(`the search has no clock, so it ignores ${ignored.join(' and ')}; add \`explore: {}\` to accept that`);
+    refuse(`the search ignores ${ignored.join(', ')}; add \`explore: {}\` to accept that`);
   return ignored;
 }
 
@@ -64,11 +67,12 @@ export function exploreScope(
   const cluster = clusterFor({ settings, nodeCounts });
   const { servers } = cluster.faultTargets(faults.on);
   // Most programs stop on a disk error, so a `call-fault` only causes one if the scenario survives a kill.
-  const hasErrors =
-    DISK_ERRORS.some((kind) => faults.allows(kind)) || (faults.allows('call-fault') && faults.allowsKills);
+  const hasCallFaults = faults.allows('call-fault') && faults.allowsKills;
+  const diskErrors = DISK_ERRORS.filter((kind) => hasCallFaults || faults.allows(kind));
   return {
     plan: { settings, nodeCounts, faults: [], isExplored: true },
-    bounds: { crashes: faults.allows('crash') ? 1 : 0, errors: hasErrors ? 1 : 0, ...bounds },
+    bounds: { crashes: faults.allows('crash') ? 1 : 0, errors: Math.min(diskErrors.length, 1), ...bounds },
+    ...(diskErrors.length > 0 && { diskErrors }),
     servers,
     symmetric: [...new Set(symmetric)].map((group) => cluster.roster.groups[group] ?? []),
     stopsClocks: stopClocks,

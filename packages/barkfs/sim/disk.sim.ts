@@ -24,6 +24,8 @@ const MISSING_SYNCS: Record<string, readonly [file: string, text: string, replac
   'recovery-removals': ['disk/file-store', 'syncPathNow(directory)'],
   'copied-entries': ['disk/real-disk', 'this.whenDurable(() => {', 'queueMicrotask(() => {'],
   'replaced-file': ['disk/system-calls', ', flush: true'],
+  'replaced-name': ['disk/system-calls', 'syncPathNow(path.dirname(file));'],
+  'claimed-disk': ['disk/disk-label', 'else syncPathNow(directory);'],
   clock: ['monotonic-clock', 'fs.fdatasyncSync(descriptor)'],
 };
 
@@ -42,15 +44,26 @@ function nodes(change?: (typeof MISSING_SYNCS)[string]) {
   };
 }
 
+/** The default faults also kill the node here, but only about once in 1,000 seeds together with a power loss. */
+const KILL_IN_REPLACE: Fault = {
+  kind: 'call-fault',
+  nodes: [0],
+  call: 'rename /data/node/clock.new',
+  action: 'kill',
+  at: 0,
+  until: SECOND,
+};
+
 /** Adds many power losses, because a later sync soon covers for a missing one, and some failing writes. */
 function drawFaults(streams: RandomStreams): Fault[] {
   const random = streams.stream('disk faults');
-  return Array.from({ length: random.pick([0, 10, 10]) }, (): Fault => {
+  const faults = Array.from({ length: random.pick([0, 10, 10]) }, (): Fault => {
     const where = { nodes: [0], at: random.int(0, 2_900) * MILLISECOND };
     if (random.int(0, 2) === 0)
       return { kind: 'call-fault', call: 'write /data/node/files/*', action: 'cut-write', until: 3 * SECOND, ...where };
     return { kind: 'restart', survives: random.pick(['nothing', 'prefix', 'prefix', 'metadata', 'subset']), ...where };
   });
+  return random.int(0, 9) === 0 ? [...faults, KILL_IN_REPLACE] : faults;
 }
 
 export default defineScenario({

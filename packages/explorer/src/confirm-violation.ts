@@ -55,8 +55,8 @@ function faultsOf({ survives, error }: StepFaults, nodes: readonly NodeId[], ste
     faults.push({ kind: 'crash', nodes, ...(survives !== 'nothing' && { survives }), at, until: at + CRASH_MICROS });
   }
   if (error !== undefined) {
-    const { isRestarted, code, ...call } = error;
-    const action = code === 'ENOSPC' ? 'cut-write' : 'fail';
+    const { isRestarted, cause, ...call } = error;
+    const action = cause === 'disk-full' ? 'cut-write' : 'fail';
     const restart = isRestarted && { restartAfterMicros: CRASH_MICROS };
     const window = { at: timeOf(step) - 1, until: timeOf(step + 1) - 1 };
     faults.push({ kind: 'call-fault', nodes, action, ...call, ...restart, ...window });

@@ -58,7 +58,7 @@ export interface StepFaults {
   readonly error?: StepError | undefined;
 }
 
-interface StepError extends Pick<FailingCall, 'code'> {
+interface StepError extends Pick<FailingCall, 'cause'> {
   readonly call: string;
   readonly occurrence: number;
   readonly isRestarted: boolean;
@@ -182,10 +182,10 @@ export class NodeStates {
     }
     // As in a normal run, faults start after the first boot.
     const hasErrors = this.#mayFail && handled.event !== BOOT;
-    // `EIO` comes first, so `ENOSPC` only adds the outcomes in which a program tells the two apart.
-    for (const code of hasErrors ? (['EIO', 'ENOSPC'] as const) : [])
+    const { diskErrors = ['write-errors', 'disk-full', 'sync-fails'] } = this.#scope;
+    for (const cause of hasErrors ? diskErrors : [])
       for (let position = 0; position < callCount; position += 1)
-        for (const { run, survives } of this.#runAllChoices(handled, { position, code }))
+        for (const { run, survives } of this.#runAllChoices(handled, { position, cause }))
           if (run.disk.hasFailed) add(run, { survives, error: recoverFromError(run) });
     return [...outcomes.values()];
   }
@@ -319,13 +319,14 @@ function endAllSyncs(run: NodeRun): void {
 /** Restarts the program if its failed call has stopped it. Returns a description of that call. */
 function recoverFromError(run: NodeRun): StepFaults['error'] {
   const { disk, hasStopped } = run;
-  const { position, code } = disk.failingCall!;
+  const { position, cause } = disk.failingCall!;
   const calls = disk.calls.slice(0, position + 1);
   const call = calls.at(-1)!;
   disk.failingCall = undefined;
+  disk.hasFailed = false;
   if (hasStopped) run.restart();
   endAllSyncs(run);
-  return { call, code, occurrence: calls.filter((each) => each === call).length, isRestarted: hasStopped };
+  return { call, cause, occurrence: calls.filter((each) => each === call).length, isRestarted: hasStopped };
 }
 
 function survivorsOf(keptCount: number, writeCount: number): Survivors {

@@ -5,10 +5,11 @@ import {
   type Cell,
   type Disk,
   type DurableView,
+  type ExploreScope,
   type File,
   type Log,
 } from '@barksim/sim-core';
-import { diskCallOf, type DiskMethod } from '@barksim/sim-core/internal';
+import { diskCallOf, SYNC_CALL, type DiskMethod } from '@barksim/sim-core/internal';
 
 export interface DiskData {
   readonly logs: Record<string, LogData>;
@@ -23,8 +24,8 @@ interface LogData {
 export interface FailingCall {
   /** The call's position in `SearchDisk.calls`. */
   readonly position: number;
-  /** A sync only fails with `EIO`. */
-  readonly code: 'EIO' | 'ENOSPC';
+  /** Only `sync-fails` makes a sync fail, and only the other two a write. */
+  readonly cause: NonNullable<ExploreScope['diskErrors']>[number];
 }
 
 export class SearchDisk implements Disk {
@@ -37,6 +38,7 @@ export class SearchDisk implements Disk {
   /** The kinds of the writes and syncs so far, as a `call-fault` names them. */
   readonly calls: string[] = [];
   failingCall: FailingCall | undefined;
+  hasFailed = false;
 
   constructor(data: DiskData = { logs: {}, cells: {} }, earlier: readonly DiskData[] = []) {
     this.data = data;
@@ -65,13 +67,12 @@ export class SearchDisk implements Disk {
     this.isSyncing = false;
   }
 
-  get hasFailed(): boolean {
-    return this.failingCall !== undefined && this.failingCall.position < this.calls.length;
-  }
-
   /** Records a call, and returns whether it fails. */
   fails(kind: string): boolean {
-    return this.calls.push(kind) - 1 === this.failingCall?.position;
+    const { position, cause } = this.failingCall ?? {};
+    const isHit = this.calls.push(kind) - 1 === position && (cause === 'sync-fails') === (kind === SYNC_CALL.kind);
+    this.hasFailed ||= isHit;
+    return isHit;
   }
 
   /** Undoes the unsynced writes in place, because the program may still hold its logs and cells. */
@@ -84,7 +85,8 @@ export class SearchDisk implements Disk {
   }
 
   #beforeWrite(method: DiskMethod, name: string): void {
-    if (this.fails(diskCallOf(method, name).kind)) throw new DiskError(this.failingCall!.code, 'write', name);
+    const code = this.failingCall?.cause === 'disk-full' ? 'ENOSPC' : 'EIO';
+    if (this.fails(diskCallOf(method, name).kind)) throw new DiskError(code, 'write', name);
     this.earlier.push(copyOf(this.data));
   }
 

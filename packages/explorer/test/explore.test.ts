@@ -161,6 +161,10 @@ describe('disk errors', () => {
     expect(report?.plan.faults).toContainEqual(expect.objectContaining({ action: 'cut-write' }));
   });
 
+  it('are limited to the kinds that the scenario lists', () => {
+    expect(explore(storeThat('ignores a full disk', ['crash', 'write-errors', 'sync-fails'])).end).toBe('complete');
+  });
+
   it("don't happen if the scenario's faults leave out `call-fault`", () => {
     expect(explore(storeThat('ignores writes', ['crash'])).end).toBe('complete');
   });
@@ -168,7 +172,7 @@ describe('disk errors', () => {
 
 it('refuses to skip progress() silently', () => {
   const options = { name: 'idle', nodes: { node: program({ start: () => ({}) }) }, checks: [progress()] };
-  expect(() => explore(defineScenario(options))).toThrow('it ignores progress()');
+  expect(() => explore(defineScenario(options))).toThrow('the search ignores progress()');
   const { undecidedStates, ignored } = explore(defineScenario({ ...options, explore: {} }));
   expect([undecidedStates, ignored]).toEqual([undefined, ['progress()']]);
 });

@@ -27,7 +27,7 @@ interface SyncScope {
   readonly isOrdered: boolean;
 }
 
-/** Returns the journal of the changes that are in the page cache now. It outlives a process, but not a power loss. */
+/** Returns the journal of the changes that are in the page cache now. A journal lasts until the next power loss. */
 export function journalOf(pageCache: PageCache): EntryJournal {
   return journalOfEpoch(pageCache.epoch);
 }
@@ -35,7 +35,7 @@ export function journalOf(pageCache: PageCache): EntryJournal {
 const journalOfEpoch = memoize((_epoch: object) => new EntryJournal(), new WeakMap());
 
 class EntryJournal {
-  /** Oldest first. */
+  /** Oldest first. The page cache has one dirty table for each. */
   #unsynced: EntryChange[] = [];
   /** The table without the unsynced changes, and the table with them. */
   #tables: { written: Table; latest: Table } | undefined = undefined;
@@ -56,14 +56,17 @@ class EntryJournal {
     const covered = new Set(scope === undefined ? this.#unsynced : findCovered(this.#unsynced, scope));
     if (covered.size === 0) return;
     const tables = this.#tables!;
-    const values = Array.from(covered, (change) => (tables.written = applyChange(tables.written, change)));
+    const written = applyAll(tables.written, [...covered]);
     this.#unsynced = this.#unsynced.filter((change) => !covered.has(change));
     // The latest table also has the times of the latest writes.
-    if (this.#unsynced.length === 0) values[values.length - 1] = tables.written = tables.latest;
-    // An older table must not replace the written one. So the changes that were passed over now survive together.
-    const oldestUnsynced = this.#unsynced[0]?.after.version ?? Infinity;
-    const oldestKept = Math.max(tables.written.version, oldestUnsynced);
-    pageCache.writeBackCell<Table>(TABLE_CELL, values, ({ version }) => version < oldestKept);
+    if (this.#unsynced.length === 0) written[written.length - 1] = tables.latest;
+    tables.written = written.at(-1)!;
+    const versions = new Set(Array.from(covered, ({ after }) => after.version));
+    pageCache.writeBackCell<Table>(TABLE_CELL, {
+      written,
+      isCovered: ({ version }) => versions.has(version),
+      listDirty: () => applyAll(tables.written, this.#unsynced),
+    });
   }
 }
 
@@ -87,28 +90,37 @@ function dependsOn(later: EntryChange, earlier: EntryChange): boolean {
   return later.paths.some((one) => earlier.paths.some((other) => isInside(one, other) || isInside(other, one)));
 }
 
-/** Makes a change to a table that may lack earlier changes, as long as this one doesn't depend on them. */
+/** Returns the table after each change. */
+function applyAll(first: Table, changes: readonly EntryChange[]): Table[] {
+  let table = first;
+  return changes.map((change) => (table = table === change.before ? change.after : applyChange(table, change)));
+}
+
+/** Makes a change to a table that lacks earlier changes or has later ones, none of which is related to this one. */
 function applyChange(table: Table, { before, after, inodes, paths }: EntryChange): Table {
-  if (table === before) return after;
-  const isChangedPath = (name: string): boolean => paths.some((path) => isInside(name, path));
-  const removed = new Set([...(table.removed ?? []), ...(after.removed?.filter(isChangedPath) ?? [])]);
+  const isChanged = (name: string): boolean => paths.some((path) => isInside(name, path));
+  const isDirectoryMoved = paths.length === 2 && before.inodes[inodes[0]!]!.type === 'directory';
+  const names = isDirectoryMoved ? Object.keys({ ...before.names, ...after.names }).filter(isChanged) : paths;
+  const removed = new Set([...(table.removed ?? []), ...(after.removed?.filter(isChanged) ?? [])]);
   return {
     version: Math.max(table.version, after.version),
     nextInode: Math.max(table.nextInode, after.nextInode),
-    inodes: replaceKeys(table.inodes, after.inodes, (inode) => inodes.includes(Number(inode))),
-    names: replaceKeys(table.names, after.names, isChangedPath),
+    inodes: replaceKeys(table.inodes, after.inodes, inodes),
+    names: replaceKeys(table.names, after.names, names),
     ...(removed.size > 0 && { removed: [...removed] }),
   };
 }
 
-/** Takes the selected keys from `source`, and all others from `target`. */
-function replaceKeys<Value>(
-  target: Readonly<Record<string, Value>>,
-  source: Readonly<Record<string, Value>>,
-  isSelected: (key: string) => boolean,
-): Record<string, Value> {
-  return Object.fromEntries([
-    ...Object.entries(target).filter(([key]) => !isSelected(key)),
-    ...Object.entries(source).filter(([key]) => isSelected(key)),
-  ]);
+/** Returns a copy of `target` in which these keys are set or missing as they are in `source`. */
+function replaceKeys<Key extends string | number, Value>(
+  target: Readonly<Record<Key, Value>>,
+  source: Readonly<Record<Key, Value>>,
+  keys: readonly Key[],
+): Record<Key, Value> {
+  const copy: Record<Key, Value> = { ...target };
+  for (const key of keys) {
+    if (key in source) copy[key] = source[key];
+    else delete copy[key];
+  }
+  return copy;
 }

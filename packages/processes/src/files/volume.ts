@@ -37,7 +37,7 @@ interface Place {
   readonly inode: number | undefined;
 }
 
-/** What a change to the metadata is about. */
+/** The inodes and paths that a change affects. */
 type Subject = Pick<EntryChange, 'inodes' | 'paths'>;
 
 /** `fsync` and `O_SYNC` ask for a `full` sync, and `fdatasync` and `O_DSYNC` for a `data` sync. */

@@ -180,6 +180,19 @@ it("creates empty files after a crash that kept another file's data but lost its
   expect(Object.values(output)).toEqual(nodes.map(() => ['0', '0']));
 });
 
+it('can keep the oldest of the directory changes that a sync has passed over', async () => {
+  const main = `
+    import fs from 'node:fs';
+    if (fs.existsSync('/tmp/synced')) console.log(fs.readdirSync('/tmp').join(' '));
+    else for (const name of ['a', 'b', 'synced']) fs.writeFileSync('/tmp/' + name, 'x', { flush: name === 'synced' });
+    setInterval(() => {}, 1_000);`;
+  const nodes = Array.from({ length: 30 }, (_, node) => node);
+  const { output } = await runPrograms(Object.fromEntries(nodes.map((node) => [`n${node}`, main])), {
+    faults: [{ kind: 'crash', nodes, survives: 'prefix', at: 3 * SECOND, until: 4 * SECOND }],
+  });
+  expect(new Set(Object.values(output).flat())).toEqual(new Set(['synced', 'a synced', 'a b synced']));
+});
+
 it('frees the space of a deleted file once the deletion is synced, or the space is needed', async () => {
   const main = `
     import fs from 'node:fs';

@@ -189,7 +189,7 @@ export class Relay implements Device<RelayInput, RelayAction[]>, DataSource {
 
   /** Sends a request to the real server. Thread and disk faults have already been applied to the request. */
   #askServer(request: ServerRequest): ServerReply {
-    // A ready-made server's storage code isn't under test, so it gets a kind file system.
+    // A ready-made server's storage code isn't under test, so it gets an ordered file system.
     const reply =
       this.protocol.isUnderTest === true
         ? this.#fileCalls.exchange(request)

@@ -57,10 +57,9 @@ export class ServerFileCalls {
 
   #decide({ thread, ...call }: NonNullable<ServerReply['fileCall']>): CallDecision | undefined {
     const isRead = call.syscall === 'read';
-    const diskError = this.#drawDiskError(call);
-    if (isRead && diskError === undefined) return undefined;
     const fate = isRead ? {} : this.#host.beginFileCall(call);
-    const error = diskError ?? fate.error;
+    const error = fate.error ?? this.#drawDiskError(call);
+    if (isRead && error === undefined) return undefined;
     const past = toPastCall(call, error);
     const durationMicros = this.#history.add(past);
     this.#host.probe.noteFact(

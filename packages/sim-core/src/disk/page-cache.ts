@@ -20,14 +20,23 @@ export interface PageCache {
   writeBackFile(name: string): void;
   /** Whether a file has a length that hasn't been handed to the disk yet. */
   hasNewLength(name: string): boolean;
-  /** Hands these values of a cell to the disk, and forgets the dirty values that they make obsolete. */
-  writeBackCell<Value>(name: string, values: readonly Value[], isObsolete: (dirty: Value) => boolean): void;
+  /** Hands some of the changes to a cell to the disk, which needn't be the oldest ones. */
+  writeBackCell<Value>(name: string, writeback: CellWriteback<Value>): void;
   /** Randomly decides whether a `sync-fails` fault hits a sync of this file. If so, the file's dirty data is lost. */
   drawSyncFailure(name: string): boolean;
   /** Loses a file's dirty data, as a failed sync does. Reads still return the data until `evictLostData` is called. */
   failSync(name: string): void;
   /** Drops the data that `failSync` lost from the cache, so that reads return what was saved. */
   evictLostData(): void;
+}
+
+export interface CellWriteback<Value> {
+  /** The values for the disk, oldest first. */
+  readonly written: readonly Value[];
+  /** Whether `written` has the change that led to this dirty value. */
+  isCovered(dirty: Value): boolean;
+  /** Returns a replacement for each value that is dirty by then, so that none of them undoes a written change. */
+  listDirty(): readonly Value[];
 }
 
 interface DirtyWrite extends PendingWrite {
@@ -47,6 +56,8 @@ export class SimPageCache implements PageCache {
   readonly #failedFiles = new Map<Stored, { readonly isEvictable: boolean }>();
   /** Each file's length at its last writeback, which may not have ended yet. */
   readonly #writtenLengths = new Map<Stored, number>();
+  /** See `CellWriteback.listDirty`. Computing these values at every sync would take too long. */
+  readonly #dirtyValues = new Map<Stored, () => readonly unknown[]>();
   #nextNumber = 0;
 
   constructor(disk: SimDisk, owner: DiskOwner) {
@@ -66,7 +77,11 @@ export class SimPageCache implements PageCache {
 
   /** Returns the dirty writes, oldest first. */
   all(): PendingWrite[] {
-    return [...this.#dirty.values()].flat().sort((left, right) => left.number - right.number);
+    const writes = [...this.#dirty].flatMap(([stored, ofStored]) => {
+      const values = this.#dirtyValues.get(stored)?.();
+      return values === undefined ? ofStored : ofStored.map((write, at) => ({ ...write, value: values[at] }));
+    });
+    return writes.sort((left, right) => left.number - right.number);
   }
 
   writeBackFile(name: string): void {
@@ -81,18 +96,16 @@ export class SimPageCache implements PageCache {
     return isTruncated || file.length !== (this.#writtenLengths.get(file) ?? file.durableLength);
   }
 
-  writeBackCell<Value>(name: string, values: readonly Value[], isObsolete: (dirty: Value) => boolean): void {
+  writeBackCell<Value>(name: string, { written, isCovered, listDirty }: CellWriteback<Value>): void {
     const file = this.#disk.cell(name) as SimCell;
-    this.#take(file, ({ value }) => isObsolete(value as Value));
-    this.#disk.submit(values.map((value) => ({ kind: CELL_WRITE, file, index: 0, value, isBarrier: false })));
+    this.#take(file, ({ value }) => isCovered(value as Value));
+    this.#dirtyValues.set(file, listDirty);
+    this.#disk.submit(written.map((value) => ({ kind: CELL_WRITE, file, index: 0, value, isBarrier: false })));
   }
 
   writeBackAll(): void {
     this.#disk.submit(this.all());
-    this.#writtenLengths.clear();
-    this.#dirty.clear();
-    this.length = 0;
-    this.epoch = {};
+    this.#startEpoch();
   }
 
   drawSyncFailure(name: string): boolean {
@@ -114,9 +127,14 @@ export class SimPageCache implements PageCache {
 
   /** Empties the cache. */
   clear(): void {
-    this.#dirty.clear();
-    this.#writtenLengths.clear();
     this.#failedFiles.clear();
+    this.#startEpoch();
+  }
+
+  #startEpoch(): void {
+    this.#dirty.clear();
+    this.#dirtyValues.clear();
+    this.#writtenLengths.clear();
     this.length = 0;
     this.epoch = {};
   }

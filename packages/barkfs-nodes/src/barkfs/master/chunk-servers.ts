@@ -61,7 +61,7 @@ export function onHeartbeat(master: Master, message: ReportOf<'heartbeat'>, serv
 function recordPending({ leading }: Master, server: NodeId, { pending, reportedAt }: ReportOf<'heartbeat'>): void {
   const { handles = [], staleUntil = 0 } = leading.pendingReplicas.get(server) ?? {};
   const kept = reportedAt > staleUntil ? [] : handles;
-  leading.pendingReplicas.set(server, { handles: [...kept, ...pending], staleUntil });
+  leading.pendingReplicas.set(server, { handles: [...new Set([...kept, ...pending])], staleUntil });
 }
 
 function applyReport(master: Master, server: NodeId, sentAt: Micros, report: ReplicaReport): void {

@@ -33,7 +33,7 @@ export function describeSearch(
 
 /** Returns the assumptions and caveats behind a search that found no violation. */
 function describeMethod({ undecidedStates, isSymmetric, stopsClocks, ignored }: Exploration): string[] {
-  const lines = ignored.length === 0 ? [] : [`the search ignored ${ignored.join(' and ')}, which only \`fuzz\` tests`];
+  const lines = ignored.length === 0 ? [] : [`the search ignored ${ignored.join(', ')}, which only \`fuzz\` tests`];
   if (undecidedStates === 0) lines.push('the end-of-run checks can still be satisfied from every state');
   else if (undecidedStates !== undefined)
     lines.push(`from ${counted(undecidedStates, 'state')}, the search found no path to passing the end-of-run checks`);

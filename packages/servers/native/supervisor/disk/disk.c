@@ -94,8 +94,7 @@ long on_msync(address_t address, size_t length, int flags) {
 
 long read_from_disk(int fd) {
   struct disk_file *file = file_of_type(fd, &DISK_FILE);
-  if (file == NULL) return wrong_file(fd, ESPIPE);
-  if (file->area == AREA_DATA) TRY(report_read(fd));
+  if (file != NULL && file->area == AREA_DATA) TRY(report_read(fd));
   return PASS;
 }
 

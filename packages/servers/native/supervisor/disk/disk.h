@@ -25,7 +25,7 @@ extern enum sync_rules sync_rules;
 /* A special offset that means "write at the file's current position". */
 enum { AT_POSITION = -1 };
 
-/* Lets the current call read a real file, unless a fault makes it fail. */
+/* Passes the current call, a read, on to the kernel, unless a fault makes it fail. */
 long read_from_disk(int fd);
 
 /* Runs the current call, which writes `length` bytes to a real file. */

@@ -242,7 +242,15 @@ describe('a Node.js process', () => {
     for (let seed = 0; seed < 30; seed += 1) {
       const phases = [drawSteps(seed), inspection];
       const filesOf = async (server: typeof linuxSteps): Promise<string[]> =>
-        (await run(scenarioOf(phases, [CRASH], { server, orderedWrites: seed % 4 === 0 }), '1')).printed;
+        (
+          await run(
+            scenarioOf(phases, [{ ...CRASH, survives: seed % 3 === 0 ? 'everything' : 'nothing' } as Fault], {
+              server,
+              orderedWrites: seed % 4 === 0,
+            }),
+            '1',
+          )
+        ).printed;
       expect(await filesOf(nodeSteps), phases[0]).toEqual(await filesOf(linuxSteps));
     }
   });
