@@ -278,7 +278,7 @@ function copyGoRaft(): void {
 async function tryGoPage(text: string): Promise<void> {
   const failure = {
     status: 1,
-    output: expect.stringMatching(/loses unsynced writes: \d+ bytes of raft.db/),
+    output: expect.stringMatching(/loses unsynced writes: [\d,]+ bytes of raft.db/),
   };
   expect(await run(fromNamedSeed('npx barksim fuzz cluster --bail --no-shrink', text))).toEqual(failure);
   expect(await run(`npx barksim replay sim/failures/cluster.seed-${lastSeed}.json`)).toEqual(failure);
