@@ -162,7 +162,7 @@ function describe(definition: Definition): Scenario {
       checkArguments(locate, () => {
         const ignored = checkExplorable(definition.options, definition.faultOptions, sample().checks, sample().cluster);
         const scope = exploreScope(explore ?? {}, sample().plan.settings, definition.clusterFor, faults);
-        return { ...scope, ignored, losesMessages: mayLose || faults.losesMessages };
+        return { ...scope, ignored: [...ignored, ...scope.ignored!], losesMessages: mayLose || faults.losesMessages };
       }),
     earliestEndMicros: (plan) => earliestEndOf(definition, builder, plan),
     get plannedEndMicros() {

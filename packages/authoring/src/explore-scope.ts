@@ -1,5 +1,5 @@
 /** Turns the `explore` option into the scope of an exhaustive search. */
-import { ContractError, type ExploreBounds, type ExploreScope } from '@barksim/sim-core';
+import { ContractError, findFaultDefinition, type ExploreBounds, type ExploreScope } from '@barksim/sim-core';
 import type { CheckList } from './checks/check.ts';
 import type { Cluster, ClusterFor, NodeCounts } from './cluster.ts';
 import type { FaultOptions } from './faults.ts';
@@ -7,6 +7,8 @@ import type { FaultPlan } from './random-faults/fault-plan.ts';
 import type { ScenarioOptions } from './scenario-options.ts';
 
 const DISK_ERRORS = ['write-errors', 'disk-full', 'sync-fails'] as const;
+/** The search already tries every order of events, so it covers these. */
+const SLOW_DISKS = ['slow-disk', 'disk-latency', 'stalled-disk', 'sync-hangs'];
 
 /** The cluster size and limits for `barksim explore`. Keep them small: most bugs need only a few nodes and events. */
 export interface ExploreOptions<Name extends string, Views> extends Partial<ExploreBounds> {
@@ -57,7 +59,7 @@ export function exploreScope(
   settings: unknown,
   clusterFor: ClusterFor,
   faults: FaultPlan,
-): Omit<ExploreScope, 'losesMessages' | 'ignored'> {
+): Omit<ExploreScope, 'losesMessages'> {
   const whole = clusterFor({ settings });
   const nodeCounts = {
     ...whole.countsOfAtMost(2, 'clients'),
@@ -69,7 +71,10 @@ export function exploreScope(
   // Most programs stop on a disk error, so a `call-fault` only causes one if the scenario survives a kill.
   const hasCallFaults = faults.allows('call-fault') && faults.allowsKills;
   const diskErrors = DISK_ERRORS.filter((kind) => hasCallFaults || faults.allows(kind));
+  const tried: readonly string[] = [...diskErrors, ...SLOW_DISKS];
+  const isIgnored = (kind: string): boolean => findFaultDefinition(kind)?.family === 'disks' && !tried.includes(kind);
   return {
+    ignored: [...new Set([...faults.namedKinds, ...faults.fixed.map(({ kind }) => kind)])].filter(isIgnored),
     plan: { settings, nodeCounts, faults: [], isExplored: true },
     bounds: { crashes: faults.allows('crash') ? 1 : 0, errors: Math.min(diskErrors.length, 1), ...bounds },
     ...(diskErrors.length > 0 && { diskErrors }),

@@ -34,9 +34,9 @@ it("lists a Linux program's last file operations", () => {
 });
 
 it('lists each file with lost writes once', () => {
-  const writes = 'abacad'.split('').map((name): LostWrite => ({ type: 'write', name, bytes: 4 }));
+  const writes = 'abaa'.split('').map((name, at): LostWrite => ({ type: 'write', name, offset: 8 * at, bytes: 4 }));
   expect(describeLostWrites({ writes })).toContain(
-    ': 12 bytes of a in 3 writes; 4 bytes of b; 4 bytes of c; 4 bytes of d',
+    ': 12 bytes of a (4 at offset 0, 4 at offset 16, 4 at offset 24); 4 bytes of b at offset 8',
   );
 });
 

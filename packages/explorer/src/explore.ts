@@ -20,7 +20,7 @@ export interface Exploration extends SearchResult {
   readonly isSymmetric: boolean;
   /** Whether handlers were allowed to depend on their clocks, which are frozen during the search. */
   readonly stopsClocks: boolean;
-  /** The scenario's checks and options that the search has ignored, such as `progress()`. */
+  /** The scenario's checks, options and disk faults that the search has ignored, such as `progress()`. */
   readonly ignored: readonly string[];
   /**
    * An ordinary run that reproduces the violation. Undefined if no violation was found, or if it only occurs under the

@@ -1,5 +1,5 @@
 import { always, defineScenario, eventually, program, progress, type Node } from '@barksim/authoring';
-import type { FaultKind, Host, NodeId, NodeProgram, Typed } from '@barksim/sim-core';
+import type { DiskError, FaultKind, Host, NodeId, NodeProgram, Typed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { explore } from '../src/index.ts';
 
@@ -159,6 +159,10 @@ describe('disk errors', () => {
   it.each(['call-fault', 'disk-full'] as const)('include ENOSPC, with `%s`', (kind) => {
     const { report } = explore(storeThat('ignores a full disk', ['crash', kind]));
     expect(report?.plan.faults).toContainEqual(expect.objectContaining({ action: 'cut-write' }));
+  });
+
+  it("don't include broken hardware, and the result says so", () => {
+    expect(explore(storeThat('throws', ['crash', 'sync-lies', 'disk-full'])).ignored).toEqual(['sync-lies']);
   });
 
   it('are limited to the kinds that the scenario lists', () => {

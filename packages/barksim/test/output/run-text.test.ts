@@ -122,7 +122,7 @@ describe('a search', () => {
       terminal,
       { name: 'shop' } as never,
       bug,
-      { states: 900, depth: 5, bounds, ...changes } as never,
+      { states: 900, depth: 5, bounds, ignored: [], ...changes } as never,
       2_000,
     );
 
@@ -137,11 +137,18 @@ describe('a search', () => {
   });
 
   it('says what it left out if it is incomplete', () => {
-    const limits = { undecidedStates: 4, stopsClocks: true, isSymmetric: true, hasOperations: true };
+    const limits = {
+      undecidedStates: 4,
+      ignored: ['progress()'],
+      stopsClocks: true,
+      isSymmetric: true,
+      hasOperations: true,
+    };
     expect(textOf({ end: 'limit', ...limits, bounds: { ...bounds, crashes: 2, duplicates: 1 } }, 'R1'))
       .toMatchInlineSnapshot(`
         "shop with bug R1 planted: no violation in 900 states, but the search stopped at the --states limit
           bounds: 2 messages in flight, 1 timer, 2 crashes, 1 duplicate, 3 operations
+          the search ignored progress(), which only \`fuzz\` tests
           from 4 states, the search found no path to passing the end-of-run checks
           clocks were frozen, so runs in which time passes were not searched
           states that differ only by swapping interchangeable nodes count as one

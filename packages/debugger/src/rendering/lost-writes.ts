@@ -18,25 +18,25 @@ export function describeLostWrites({ writes, lastCalls }: Omit<LostWritesFact, '
   return lastCalls === undefined ? loss : `${loss}. It stopped after ${calls}`;
 }
 
-/** Returns text such as `1024 bytes of wal (512 at offset 0, 512 at offset 2048)`. */
 function describeAlike(writes: readonly LostWrite[]): string {
   const ranges = writes.filter((write) => write.type === 'write');
-  if (ranges.length < 2) return describeWrite(writes.at(-1)!);
+  return ranges.length > 0 ? describeRanges(ranges) : describeWrite(writes.at(-1)!);
+}
+
+/** Returns text such as `1,024 bytes of wal (512 at offset 0, 512 at offset 2,048)`. */
+function describeRanges(ranges: readonly Extract<LostWrite, { type: 'write' }>[]): string {
   const total = ranges.reduce((sum, { bytes }) => sum + bytes, 0);
   const parts = ranges.slice(0, MAX_PARTS).map(({ bytes, offset }) => `${grouped(bytes)} at offset ${grouped(offset)}`);
   if (ranges.length > MAX_PARTS) parts.push('...');
-  return `${counted(total, 'byte')} of ${ranges[0]!.name} (${parts.join(', ')})${describeTear(ranges)}`;
-}
-
-function describeTear(ranges: readonly { readonly isTorn?: boolean }[]): string {
-  return ranges.some(({ isTorn }) => isTorn === true) ? ', which tears a write' : '';
+  const place = ranges.length === 1 ? `at offset ${grouped(ranges[0]!.offset)}` : `(${parts.join(', ')})`;
+  const tear = ranges.some(({ isTorn }) => isTorn === true) ? ', which tears a write' : '';
+  return `${counted(total, 'byte')} of ${ranges[0]!.name} ${place}${tear}`;
 }
 
 function describeWrite(write: LostWrite): string {
   if (write.type === 'entry') return describeEntryChange(write);
   if (write.type === 'resize') return `the resizing of ${write.name} to ${counted(write.bytes, 'byte')}`;
-  if (write.type === 'write')
-    return `${counted(write.bytes, 'byte')} of ${write.name} at offset ${grouped(write.offset)}${describeTear([write])}`;
+  if (write.type === 'write') return describeRanges([write]);
   if ('first' in write) {
     const { type, name, first, last } = write;
     const records = first === last ? `record ${first}` : `records ${first} to ${last}`;

@@ -256,7 +256,7 @@ describe("a cluster's story", () => {
   });
 
   it('shows a crash, its last output, and every file changed by the preceding power loss', () => {
-    const writes = ['a', 'b', 'c', 'node-id'].map((name) => ({ type: 'write', name, bytes: 9 }));
+    const writes = ['a', 'b', 'c', 'id'].map((name) => ({ type: 'entry', from: null, to: name }));
     const trace = [
       fault(20, 'crash', 30),
       traced(20, 'lost', { fact: { type: 'lost-writes', writes } }),
@@ -267,7 +267,7 @@ describe("a cluster's story", () => {
     expect(storyOf({ calls: [call(100, 'GET /', failed(100, 'ECONNREFUSED'))], trace, exits })).toMatchInlineSnapshot(`
       [
         "#20 Fault: db loses power until 3.000000s",
-        "#20 db loses unsynced writes: 9 bytes of a; 9 bytes of b; 9 bytes of c; 9 bytes of node-id",
+        "#20 db loses unsynced writes: the creation of a; the creation of b; the creation of c; the creation of id",
         "#31 db: invalid node id",
         "#32 db exits with code 1",
         "#100 app calls db: GET / -> ECONNREFUSED",

@@ -1,5 +1,6 @@
 /** Requires every listed fault kind and handwritten fault to have an effect, and every role to match a node. */
 import {
+  findFaultDefinition,
   formatMicros,
   namesOfWritten,
   PLAYED_ROLE,
@@ -67,6 +68,11 @@ function describeKind(kind: string, coverage: Counts, drawn: readonly string[]):
   if (`effect/${kind}` in coverage) return undefined;
   if (`fault/${kind}` in coverage)
     return `No '${kind}' fault had an effect. Run more seeds, or choose faults that affect what the nodes do.`;
+  if (drawn.includes(kind) && findFaultDefinition(kind)?.damagesDurable === true)
+    return (
+      `No '${kind}' fault started. By default, only a minority of the servers may be damaged, so with fewer than ` +
+      'three, set `faults: { atMost: { damaged: 1 } }`. Otherwise, run more seeds.'
+    );
   if (drawn.includes(kind))
     return `No '${kind}' fault started. Run more seeds, and check its target nodes and the limits in \`atMost\`.`;
   return `No seed injected a '${kind}' fault. Run more seeds, and check that it applies to a node in \`faults.on\`.`;

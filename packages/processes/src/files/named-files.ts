@@ -1,4 +1,5 @@
 /** Lists a machine's files for reports and the debugger, by decoding the on-disk format that `Volume` uses. */
+import { basename, dirname } from 'node:path/posix';
 import type { EntryChange, NamedFile } from '@barksim/sim-core';
 import type { DiskImage } from '@barksim/sim-core/internal';
 import { fileOfInode, findFileInode, TABLE_CELL, type Table } from './volume-format.ts';
@@ -19,8 +20,15 @@ export function filesOf({ cells, files }: DiskImage): NamedFile[] {
     if (current.get(path) === durable.get(path)) return undefined;
     const inode = current.get(path) ?? durable.get(path)!;
     if (!isSynced(inode)) return undefined;
-    if (current.has(path)) return { from: removedNames.get(inode) ?? null, to: path };
-    return { from: path, to: addedNames.get(inode) ?? null };
+    if (current.has(path)) return findMovedAncestor({ from: removedNames.get(inode) ?? null, to: path });
+    return findMovedAncestor({ from: path, to: addedNames.get(inode) ?? null });
+  };
+  // A file also gets a new path if a directory above it is renamed.
+  const findMovedAncestor = ({ from, to }: EntryChange): EntryChange => {
+    if (from === null || to === null || basename(from) !== basename(to)) return { from, to };
+    const isSameDirectory =
+      (names!.durable as Table).names[dirname(from)] === (names!.value as Table).names[dirname(to)];
+    return isSameDirectory ? findMovedAncestor({ from: dirname(from), to: dirname(to) }) : { from, to };
   };
   return [...new Set([...current.keys(), ...durable.keys()])].sort().map((path) => {
     const unsyncedEntry = findUnsyncedEntry(path);

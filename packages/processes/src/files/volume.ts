@@ -483,8 +483,8 @@ export class Volume {
 
   /**
    * Hands the changes that a sync of this inode covers to the disk, and `GuestSyncs` can then wait for them. These are
-   * its contents and its names, or a directory's entries. A `data` sync only saves a file's first name, unless it has to
-   * save a new length.
+   * its contents and its names, or a directory's entries. A `data` sync only saves a file's first name, unless it has
+   * to save a new length.
    */
   writeBack(opened: number, kind: SyncKind): void {
     const { inodes, names } = this.#table('fsync');

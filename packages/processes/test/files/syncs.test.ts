@@ -1,6 +1,7 @@
 /** Syncs in a Node.js process. `docs/reference/disk-contract.md` has the rules and their sources. */
 import { describe, expect, it } from 'vitest';
 import { SECOND, type Fault } from '@barksim/sim-core';
+import { filesOf } from '../../src/files/named-files.ts';
 import { runPrograms } from '../support/run-programs.ts';
 
 const CRASH: Fault = { kind: 'crash', nodes: [0], at: 3 * SECOND, until: 4 * SECOND };
@@ -191,6 +192,14 @@ it('can keep the oldest of the directory changes that a sync has passed over', a
     faults: [{ kind: 'crash', nodes, survives: 'prefix', at: 3 * SECOND, until: 4 * SECOND }],
   });
   expect(new Set(Object.values(output).flat())).toEqual(new Set(['synced', 'a synced', 'a b synced']));
+});
+
+it('names the directory whose rename is unsynced, and not a file in it', () => {
+  const tableWith = (names: Record<string, number>) => ({ names, inodes: { 3: { type: 'file' } } });
+  const durable = tableWith({ '/old': 2, '/old/a': 3 });
+  const value = tableWith({ '/new': 2, '/new/a': 3 });
+  const files = filesOf({ cells: [['names', { durable, value }]], files: [] } as never);
+  expect(files.map(({ unsyncedEntry }) => unsyncedEntry)).toEqual(files.map(() => ({ from: '/old', to: '/new' })));
 });
 
 it('frees the space of a deleted file once the deletion is synced, or the space is needed', async () => {

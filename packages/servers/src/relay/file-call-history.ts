@@ -5,6 +5,10 @@ import type { ServerClock } from '../supervised/supervisor-messages.ts';
 
 const MAX_CALLS = 8;
 
+export function isSync({ syscall }: PastFileCall): boolean {
+  return syscall === 'fsync' || syscall === 'fdatasync' || syscall === 'msync';
+}
+
 export class FileCallHistory {
   isInterrupted = false;
   readonly #calls: { readonly call: PastFileCall; readonly endMicros: Micros }[] = [];
@@ -20,7 +24,7 @@ export class FileCallHistory {
     const joined = joinWrites(this.#calls.at(-1)?.call, call);
     if (joined !== undefined) this.#calls.pop();
     const { monotonicMicros, syncMicros } = this.#clock!;
-    const durationMicros = call.syscall === 'fsync' ? syncMicros : 0;
+    const durationMicros = isSync(call) ? syncMicros : 0;
     this.#calls.push({ call: joined ?? call, endMicros: monotonicMicros + durationMicros });
     if (this.#calls.length > MAX_CALLS) this.#calls.shift();
     return durationMicros;

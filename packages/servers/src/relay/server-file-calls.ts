@@ -5,7 +5,7 @@ import type { PastFileCall } from '@barksim/sim-core';
 import { describeFileCall, type ExternalDiskFaults } from '@barksim/sim-core/internal';
 import type { DeviceHost } from '@barksim/services/internal';
 import type { Exchange } from '../supervised/server-link.ts';
-import type { FileCallHistory } from './file-call-history.ts';
+import { isSync, type FileCallHistory } from './file-call-history.ts';
 import {
   joinReplies,
   NO_CLOCK,
@@ -57,7 +57,8 @@ export class ServerFileCalls {
 
   #decide({ thread, ...call }: NonNullable<ServerReply['fileCall']>): CallDecision | undefined {
     const isRead = call.syscall === 'read';
-    const fate = isRead ? {} : this.#host.beginFileCall(call);
+    // A `call-fault` has one name for all syncs, as in a Node.js process.
+    const fate = isRead ? {} : this.#host.beginFileCall(isSync(call) ? { ...call, syscall: 'fsync' } : call);
     const error = fate.error ?? this.#drawDiskError(call);
     if (isRead && error === undefined) return undefined;
     const past = toPastCall(call, error);
@@ -76,8 +77,7 @@ export class ServerFileCalls {
   /** Returns what `read-errors`, `write-errors` or `disk-full` does to a call. */
   #drawDiskError(call: ServerFileCall): FileCallFault | undefined {
     const { syscall, path } = call;
-    if (syscall !== 'fsync' && this.#disk.drawError(syscall === 'read' ? 'read' : 'write', path))
-      return { code: 'EIO' };
+    if (!isSync(call) && this.#disk.drawError(syscall === 'read' ? 'read' : 'write', path)) return { code: 'EIO' };
     const shortage = findShortage(call, this.#disk.capacityBytes);
     if (shortage !== undefined) this.#disk.noteFull();
     return shortage;

@@ -37,12 +37,12 @@ const KILL: Fault = { kind: 'kill', nodes: [0], at: 2 * SECOND, until: 3 * SECON
 
 it.each([
   ['removes', 'rename log to old, unlink old'],
-  ['replaces', 'truncate log, rename table to log'],
-  ['truncates', 'truncate log'],
+  ['replaces', 'truncate log to 100 bytes, rename table to log'],
+  ['truncates', 'truncate log to 0 bytes'],
 ])('follows the file until the program %s it', async (mistake, calls) => {
   expect(await linesAboutFiles(mistake, [KILL])).toEqual([
     expect.stringMatching(
-      /^store: file operations during #\d+: create log, write 6 bytes to log \(in 2 calls\), fsync log$/,
+      /^store: file operations during #\d+: create log, write 6 bytes to log at offset 0 \(in 2 calls\), fsync log$/,
     ),
     `store: later file operations: create table, ${calls}`,
   ]);

@@ -42,7 +42,7 @@ function shrink(persistence: string): Promise<Failure> {
 it('keeps the faults that a loss needs, and shows the loss from the server recording', async () => {
   const failure = await shrink('always');
   expect(failure.plan.faults).toMatchObject([{ kind: 'sync-lies' }, { kind: 'crash' }]);
-  expect(await reportFromRecordings(failure)).toMatch(/cache loses unsynced writes: \d+ bytes of appendonlydir/);
+  expect(await reportFromRecordings(failure)).toMatch(/cache loses unsynced writes: [\d,]+ bytes of appendonlydir/);
 });
 
 it('shrinks a power loss to a kill if the failure does not depend on a lost write', async () => {

@@ -1,8 +1,8 @@
 /** A trace lists the writes that a power loss erased. */
-import { expect, it, vi } from 'vitest';
-import { ExternalDisk } from '../../src/disk/external-files.ts';
+import { describe, expect, it, vi } from 'vitest';
+import { ExternalDisk, type ChangeFate } from '../../src/disk/external-files.ts';
 import { findLostWrites } from '../../src/disk/lost-writes.ts';
-import { LOST } from '../../src/disk/survivors.ts';
+import type { Survivors } from '../../src/values/survivors.ts';
 import { SeededStreams } from '../../src/random/seeded-streams.ts';
 
 const EMPTY = { logs: [], cells: [], files: [] };
@@ -20,18 +20,30 @@ it.each<[object[], object, object]>([
   expect(findLostWrites(before as never, after as never)).toMatchObject(lost);
 });
 
-it("sums a real server's lost writes per file and ignores temporary files", () => {
-  const write = (name: string, bytes: number) => ({ type: 'write', name, bytes });
+describe("a real server's lost writes", () => {
+  const write = (name: string, offset: number, bytes: number) => ({ type: 'write', name, offset, bytes });
   const entry = (from: string | null, to: string | null) => ({ type: 'entry', from, to });
-  const lasting = [entry(null, 'new'), entry('new', 'renamed'), entry('old', null)];
-  const changes = [entry(null, 'tmp'), write('a', 1), write('a', 2), ...lasting, write('b', 5), entry('tmp', null)];
-  const files = { listUnsynced: () => changes, losePower: vi.fn<() => void>() };
-  const healthy = { extraSyncMicros: 0, heldSyncMicros: 0, conditions: null };
-  const disk = new ExternalDisk(files as never, healthy, new SeededStreams('0') as never);
-  expect(disk.drawLie()).toBe(false);
-  expect(disk.losePower()).toEqual([write('b', 5), write('a', 3), ...lasting]);
-  expect(files.losePower).toHaveBeenCalledWith(
-    changes.map(() => LOST),
-    expect.any(Number),
-  );
+
+  function losePower(changes: readonly object[], survives: Survivors, seed = 0) {
+    const files = { listUnsynced: () => changes, losePower: vi.fn<(fates: readonly ChangeFate[]) => void>() };
+    const disk = new ExternalDisk(files as never, { conditions: null } as never, new SeededStreams(`${seed}`) as never);
+    const lost = disk.losePower(survives)();
+    return { lost, fates: files.losePower.mock.calls[0]![0] };
+  }
+
+  it('are joined per file, and leave out temporary files', () => {
+    const lasting = [entry(null, 'new'), entry('new', 'renamed'), entry('old', null)];
+    const writes = [write('a', 0, 600), write('a', 600, 2), write('a', 2_048, 1), write('b', 7, 5)];
+    const { lost } = losePower([entry(null, 'tmp'), ...writes, ...lasting, entry('tmp', null)], 'nothing');
+    expect(lost).toEqual([write('b', 7, 5), write('a', 0, 602), write('a', 2_048, 1), ...lasting]);
+  });
+
+  it('are exactly the sectors that the server is told to drop', () => {
+    for (let seed = 0; seed < 30; seed += 1) {
+      const { lost, fates } = losePower([write('a', 0, 4_096)], 'subset', seed);
+      const isListed = (at: number): boolean =>
+        lost.some((range) => range.type === 'write' && range.offset <= at && at < range.offset + range.bytes);
+      for (const { offset, isKept } of fates[0]!.sectors) expect(isListed(offset)).toBe(!isKept);
+    }
+  });
 });

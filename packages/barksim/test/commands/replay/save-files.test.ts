@@ -12,6 +12,7 @@ const STORE = `
   if (!fs.existsSync('log')) {
     fs.mkdirSync('empty');
     fs.symlinkSync('log', 'current');
+    fs.fsyncSync(fs.openSync('.'));
   }
   fs.appendFileSync('log', '1', { flush: true });
   fs.appendFileSync('log', 'x');

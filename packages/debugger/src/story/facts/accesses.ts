@@ -44,11 +44,12 @@ function keyOf({ file, isSql, kind, title, request, scriptArguments, target }: R
   return /[^\s?]+/.exec(words)?.[0];
 }
 
-/** Returns the calls that changed a node's file, including changes made before it was renamed. */
+/** Returns the calls that changed a node's file, including changes made before it or its directory was renamed. */
 export function listChanges(facts: readonly Fact[], node: string, path: string): CallFact[] {
   const changes = listFileChanges(facts, node);
-  const names = new Set([path, ...changes.flatMap(({ call: { file } }) => (file!.to === path ? file!.path : []))]);
-  return changes.filter(({ call }) => names.has(call.file!.path));
+  const moves = changes.filter(({ call: { file } }) => file!.to !== undefined && `${path}/`.startsWith(`${file!.to}/`));
+  const names = new Set([path, ...moves.map(({ call: { file } }) => file!.path + path.slice(file!.to!.length))]);
+  return changes.filter((change) => names.has(change.call.file!.path) || moves.includes(change));
 }
 
 /**

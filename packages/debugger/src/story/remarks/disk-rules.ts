@@ -15,6 +15,7 @@ const LOST_DATA: Readonly<Record<Survivors, string | undefined>> = {
 const LOST_ENTRY = 'a power loss can undo a creation, rename or deletion until its directory is synced';
 const FAILED_SYNC = "a failed sync loses the file's unsynced data, and a retry doesn't save it";
 const FAILED_CALL = 'any call that changes a file can fail, and a write can stop short';
+const FAILED_READ = 'a read can fail if the hardware is broken';
 const LAST_CALL = 'a program can stop between any two file operations';
 const BROKEN_DISK = 'synced data survives everything, except for faults that damage the disk';
 
@@ -42,6 +43,7 @@ function explainFault({ fault }: FaultFact): string[] {
   if (fault.type !== 'planned') return [];
   const { plan, definition } = fault;
   if (plan.kind === 'sync-fails') return [FAILED_SYNC];
+  if (plan.kind === 'read-errors') return [FAILED_READ];
   if (plan.kind === 'disk-full' || plan.kind === 'write-errors') return [FAILED_CALL];
   return definition?.damagesDurable === true ? [BROKEN_DISK] : [];
 }

@@ -7,11 +7,13 @@ import { describeFileCall, joinWrites } from '@barksim/sim-core/internal';
 import type { Narration } from '../../model/narration.ts';
 import { factOf } from '../../model/trace-facts.ts';
 import { isWrite } from '../facts/accesses.ts';
-import { END_OF_EVENT, hasFailed, isLife, isNetworkCall, type Fact, type Moment } from '../facts/facts.ts';
+import { END_OF_EVENT, hasFailed, isFault, isLife, isNetworkCall, type Fact, type Moment } from '../facts/facts.ts';
 import { sends } from '../facts/values.ts';
 import type { OrderedLine } from '../sentences/call-lines.ts';
 
 const MAX_CALLS = 8;
+const MAX_FAILED_CALLS = 2;
+const FAILING: ReadonlySet<string> = new Set(['read-errors', 'write-errors', 'disk-full']);
 
 interface TimedCall {
   readonly at: Moment;
@@ -47,6 +49,17 @@ export function describeFileLife(
   const boot = restarts.findLast(({ at }) => at.order < removal.at.order)?.at.order ?? 0;
   const lead = later.slice(0, later.indexOf(removal) + 1).filter(({ at }) => at.order > boot);
   return [...first, ...toLines(node, 'later file operations', lead, removal.at.atMicros)];
+}
+
+/** For each fault in the story that makes reads or writes fail at random, shows the last calls that it has hit. */
+export function describeFailedCalls(shown: readonly Fact[], { events }: Narration): OrderedLine[] {
+  const faults = shown.filter(isFault).filter(({ fault }) => fault.type === 'planned' && FAILING.has(fault.plan.kind));
+  return [...new Set(faults.flatMap(({ targets }) => targets))].flatMap((node) => {
+    const failed = listFileCalls(events, node).filter(({ call }) => call.error !== undefined);
+    return failed
+      .slice(-MAX_FAILED_CALLS)
+      .map(({ at, call }) => ({ at, node, text: `${node}: ${describeFileCall(call)}` }));
+  });
 }
 
 function listFileCalls(events: Narration['events'], node: string): TimedCall[] {

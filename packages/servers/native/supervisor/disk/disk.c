@@ -86,7 +86,7 @@ long on_msync(address_t address, size_t length, int flags) {
   struct path path;
   if (mapping.name[0] != '/') return 0;
   if (resolve_text(AT_FDCWD, mapping.name, 0, &path) < 0 || !path.exists) return await_sync(NULL, FULL_SYNC);
-  if (report_path_call("fsync", &path, NULL) == HOLD) return HOLD;
+  if (report_path_call("msync", &path, NULL) == HOLD) return HOLD;
   return await_sync(&(struct disk_file){.area = path.area, .status = path.status}, DATA_SYNC);
 }
 

@@ -1,5 +1,6 @@
 #include "disk/file-calls.h"
 
+#include "core/call-table.h"
 #include "disk/journal.h"
 
 enum file_reports file_reports;
@@ -30,7 +31,7 @@ static long report_open_file(const char *name, int fd, const char *numbers) {
   return report(name, real, NULL, numbers);
 }
 
-long report_sync(int fd) { return report_open_file("fsync", fd, ""); }
+long report_sync(int fd) { return report_open_file(name_of_call(current->call.number), fd, ""); }
 
 long report_read(int fd) { return file_reports & REPORT_READS ? report_open_file("read", fd, "") : 0; }
 

@@ -125,13 +125,13 @@ long on_unlinkat(int directory_fd, address_t name, int flags) {
   struct path path;
   TRY(resolve_existing(directory_fd, name, AT_SYMLINK_NOFOLLOW, &path));
   TRY(check_removable(&path));
-  TRY(report_path_call("unlink", &path, NULL));
+  TRY(report_path_call(flags & AT_REMOVEDIR ? "rmdir" : "unlink", &path, NULL));
   return unlink_with_journal(&path, flags);
 }
 
 long on_renameat2(int from_fd, address_t from_name, int to_fd, address_t to_name, int flags) {
   struct path from, to;
-  if (flags & ~RENAME_NOREPLACE) return -EINVAL;
+  if (flags & ~RENAME_NOREPLACE) return refuse(EINVAL, "renameat2 with the flags %#x", flags);
   TRY(resolve_existing(from_fd, from_name, AT_SYMLINK_NOFOLLOW, &from));
   TRY(resolve(to_fd, to_name, AT_SYMLINK_NOFOLLOW, &to));
   if (from.area != to.area) return -EXDEV;
