@@ -240,18 +240,13 @@ describe('a Node.js process', () => {
   it('has the same files as a Linux program after random steps and a power loss', async () => {
     const inspection = [...FILES.map((name) => `read ${name}`), ...FOLDERS.map((name) => `mkdir ${name}`)].join('; ');
     for (let seed = 0; seed < 30; seed += 1) {
-      const phases = [drawSteps(seed), inspection];
-      const filesOf = async (server: typeof linuxSteps): Promise<string[]> =>
-        (
-          await run(
-            scenarioOf(phases, [{ ...CRASH, survives: seed % 3 === 0 ? 'everything' : 'nothing' } as Fault], {
-              server,
-              orderedWrites: seed % 4 === 0,
-            }),
-            '1',
-          )
-        ).printed;
-      expect(await filesOf(nodeSteps), phases[0]).toEqual(await filesOf(linuxSteps));
+      const steps = drawSteps(seed);
+      const crash = { ...CRASH, survives: seed % 3 === 0 ? 'everything' : 'nothing' } as Fault;
+      const resultOf = async (server: typeof linuxSteps) => {
+        const scenario = scenarioOf([steps, inspection], [crash], { server, orderedWrites: seed % 4 === 0 });
+        return { steps, files: (await run(scenario, '1')).printed };
+      };
+      expect(await resultOf(nodeSteps)).toEqual(await resultOf(linuxSteps));
     }
   });
 });
