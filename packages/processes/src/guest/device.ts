@@ -17,6 +17,9 @@ export type CreateDevice = (guest: Guest) => Device;
 
 export const DEVICE = Symbol.for('barksim.device');
 
+/** The method of a socket's `_handle` that tells a device's program when the peer has received its output. */
+export const WHEN_ACKNOWLEDGED = Symbol.for('barksim.whenAcknowledged');
+
 export function callDevice(guest: Guest, input: unknown): unknown {
   return asHarness(guest, () => (guest.device ??= guest.options.createDevice!(guest)).handle(input));
 }

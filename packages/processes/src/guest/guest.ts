@@ -53,6 +53,8 @@ import { HIDDEN_FILE, Project, WORKING_DIRECTORY } from './project.ts';
 import { ThreadPool } from './thread-pool.ts';
 import { TopLevelCalls } from './top-level-calls.ts';
 
+const SEND_BUFFER_BYTES = 128 * 1_024;
+
 /** Something that may keep a process running, such as a socket or a listening server. */
 export interface GuestHandle {
   readonly keepsRunning: boolean;
@@ -187,6 +189,11 @@ export class Guest {
 
   get probe(): RuntimeProbe {
     return this.machine.host.probe as RuntimeProbe;
+  }
+
+  /** A real server has its own send buffers, and whatever leaves those must outlive the process that forwards it. */
+  get sendBufferBytes(): number {
+    return this.device === undefined ? SEND_BUFFER_BYTES : Infinity;
   }
 
   get nodeId(): number {

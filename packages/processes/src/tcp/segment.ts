@@ -48,10 +48,13 @@ export interface Data extends SegmentOf<'data' | 'fin'> {
 
 export type Segment = Syn | Reset | Ack | Data;
 
-/** Returns the reset to send for a segment on an unknown connection, or undefined if the segment is itself a reset. */
+/**
+ * Returns the reset to send for a segment on an unknown connection, if any. A plain acknowledgement gets none, because
+ * a kernel keeps the connection of a process that has exited until the peer has its last bytes.
+ */
 export function replyWithoutConnection(segment: Segment): Reset | undefined {
   const { type, connection, to } = segment;
-  if (type === 'rst') return undefined;
+  if (type === 'rst' || (segment.type === 'ack' && segment.isProbe !== true)) return undefined;
   return { type: 'rst', connection, to: otherSide(to), isRefused: type === 'syn' };
 }
 

@@ -13,8 +13,8 @@
  *   time, so a backlog could never fill up.
  * - TIME_WAIT. Connections have random ids, so stale segments can't reach a new connection. Ports never run out.
  * - A kernel that runs independently of the process. The process owns the TCP state, which keeps the model small. A
- *   paused process responds to keepalive probes but doesn't acknowledge data, and nothing is retransmitted after a
- *   process exits.
+ *   paused process responds to keepalive probes but doesn't acknowledge data, and after a process exits, its send
+ *   buffer is sent once but never retransmitted.
  *
  * Sequence numbers count segments instead of bytes, which is easier to read in traces.
  */
@@ -35,8 +35,8 @@ const MAX_LINE_BYTES = 16 * 1_024;
 const MAX_NAME_BYTES = 66;
 /** Maximum number of unacknowledged segments. */
 const WINDOW = 64;
-/** Maximum number of unacknowledged bytes that the operating system accepts from a process. */
-const SEND_BUFFER_BYTES = 128 * 1_024;
+/** The segments that can follow a full window when a process exits: the rest of its data, and its `fin`. */
+const FINAL_SEGMENTS = 2;
 const FIRST_TIMEOUT: Micros = 200 * MILLISECOND;
 /** The upper limit for the retransmission timeout, which is `TCP_RTO_MAX` in Linux. */
 const LAST_TIMEOUT: Micros = 120 * SECOND;
@@ -87,11 +87,10 @@ export interface Endpoints {
   readonly isToLocalhost: boolean;
 }
 
-/** A write that does not fit in the send buffer yet. */
-interface PendingWrite {
-  /** The stream offset at which the write ends, in bytes. */
-  readonly end: number;
-  readonly onAccepted: () => void;
+/** A callback that waits until the peer has acknowledged a number of bytes, such as a write that doesn't fit yet. */
+interface Waiter {
+  readonly acknowledgedBytes: number;
+  readonly callBack: () => void;
 }
 
 export class TcpConnection {
@@ -121,7 +120,7 @@ export class TcpConnection {
   #unsent = '';
   /** The text sent since the last newline, kept so that a credential that spans segments can be redacted. */
   #sentLine = '';
-  readonly #pendingWrites: PendingWrite[] = [];
+  readonly #waiters: Waiter[] = [];
   /** Total bytes written by the process, and total bytes acknowledged by the peer. */
   #writtenBytes = 0;
   #acknowledgedBytes = 0;
@@ -195,15 +194,23 @@ export class TcpConnection {
     this.interceptor?.onWrite(bytes);
     this.#unsent += bytes;
     this.#writtenBytes += bytes.length;
-    this.#pendingWrites.push({ end: this.#writtenBytes, onAccepted });
-    this.#acceptWrites();
+    this.#wait(this.#writtenBytes - this.#stack.owner.sendBufferBytes, onAccepted);
     this.#sendQueued();
   }
 
-  #acceptWrites(): void {
-    const limit = this.#acknowledgedBytes + SEND_BUFFER_BYTES;
-    while (this.#pendingWrites.length > 0 && this.#pendingWrites[0]!.end <= limit)
-      this.#pendingWrites.shift()!.onAccepted();
+  /** Calls back, possibly synchronously, once the peer has acknowledged everything that was written so far. */
+  whenAcknowledged(callBack: () => void): void {
+    this.#wait(this.#writtenBytes, callBack);
+  }
+
+  #wait(acknowledgedBytes: number, callBack: () => void): void {
+    if (acknowledgedBytes <= this.#acknowledgedBytes) callBack();
+    else this.#waiters.push({ acknowledgedBytes, callBack });
+  }
+
+  #wakeWaiters(): void {
+    while (this.#waiters.length > 0 && this.#waiters[0]!.acknowledgedBytes <= this.#acknowledgedBytes)
+      this.#waiters.shift()!.callBack();
   }
 
   get writtenBytes(): number {
@@ -212,7 +219,7 @@ export class TcpConnection {
 
   /** Number of bytes that do not fit in the send buffer yet. */
   get pendingBytes(): number {
-    return Math.max(0, this.#writtenBytes - this.#acknowledgedBytes - SEND_BUFFER_BYTES);
+    return Math.max(0, this.#writtenBytes - this.#acknowledgedBytes - this.#stack.owner.sendBufferBytes);
   }
 
   get hasEnded(): boolean {
@@ -291,10 +298,9 @@ export class TcpConnection {
   }
 
   /** Records the text around a segment, so that reports can redact a credential that is split across segments. */
-  #notePiece(segment: Data, unsentOffset = 0): void {
+  #notePiece(segment: Data): void {
     const { bytes } = segment;
-    const end = unsentOffset + bytes.length;
-    const after = this.#unsent.slice(end, end + USUAL_SEGMENT_BYTES);
+    const after = this.#unsent.slice(bytes.length, bytes.length + USUAL_SEGMENT_BYTES);
     STREAM_PIECES.set(segment, { before: this.#sentLine, after });
     const sent = (this.#sentLine += bytes);
     // Trim only occasionally: binary protocols have no line breaks, and each trim copies the whole string.
@@ -362,7 +368,7 @@ export class TcpConnection {
     if (this.#inFlight.length > 0) this.#startTimer('retransmit', this.#timeoutMicros);
     if (ack < this.#recoverBelow) this.#resend(this.#inFlight[0]);
     this.#sendQueued();
-    if (this.#pendingWrites.length > 0) this.#stack.owner.enter(() => this.#acceptWrites());
+    if (this.#waiters.length > 0) this.#stack.owner.enter(() => this.#wakeWaiters());
     this.#forgetIfDone();
   }
 
@@ -380,7 +386,7 @@ export class TcpConnection {
       return;
     }
     const isInOrder = segment.sequence === this.#expected;
-    if (segment.sequence >= this.#expected && segment.sequence < this.#expected + WINDOW)
+    if (segment.sequence >= this.#expected && segment.sequence < this.#expected + WINDOW + FINAL_SEGMENTS)
       this.#received.set(segment.sequence, segment);
     if (this.#postponesReading()) return;
     this.#deliver();
@@ -535,11 +541,16 @@ export class TcpConnection {
     if (this.isClosed) return;
     if (!this.isOpen || this.#hasUnreadData) return this.reset();
     this.events = undefined;
-    this.#unsent = this.#unsent.slice(0, Math.max(0, this.#unsent.length - this.pendingBytes));
-    this.#pendingWrites.length = 0;
+    this.#dropPendingWrites();
     this.#hasEnded = true;
     this.#sendQueued();
     this.#deliver();
+  }
+
+  /** Discards the bytes that the operating system never accepted. */
+  #dropPendingWrites(): void {
+    this.#unsent = this.#unsent.slice(0, Math.max(0, this.#unsent.length - this.pendingBytes));
+    this.#waiters.length = 0;
   }
 
   /** Aborts the connection. The peer gets an error unless the reset is lost. */
@@ -562,8 +573,9 @@ export class TcpConnection {
       segments.push(segment);
       return segment;
     };
-    for (let at = 0; at < this.#unsent.length; at += this.#segmentBytes)
-      this.#notePiece(add('data', this.#unsent.slice(at, at + this.#segmentBytes)), at);
+    if (this.events !== undefined) this.#dropPendingWrites();
+    // Nobody is left to wait for the window, so the rest of the send buffer leaves as one segment.
+    if (this.#unsent !== '') this.#notePiece(add('data', this.#unsent));
     add('fin', '');
     return segments;
   }

@@ -49,6 +49,8 @@ export interface TcpOwner {
   readonly clock: { readonly eventMicros: Micros };
   readonly jitter: { segmentBytes(): number };
   readonly probe: RuntimeProbe;
+  /** Maximum number of unacknowledged bytes that the operating system accepts from the process. */
+  readonly sendBufferBytes: number;
   randomUint32(): number;
   send(to: NodeId, segment: Segment): void;
   use<Result>(call: (host: Host) => Result): Result;

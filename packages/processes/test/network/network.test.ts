@@ -25,6 +25,29 @@ it('transfers more data than fits in the window, in both directions', async () =
   expect(output['client']).toEqual(['300000']);
 });
 
+it.each([
+  [100_000, 100_000],
+  [300_000, 128 * 1_024],
+])('delivers what the send buffer held at an exit, even to a slow reader: of %i bytes, %i', async (sent, received) => {
+  const { output } = await runPrograms({
+    server: `
+      import net from 'node:net';
+      net.createServer((socket) => {
+        socket.write('x'.repeat(${sent}));
+        process.exit(0);
+      }).listen(7);
+    `,
+    client: `
+      import net from 'node:net';
+      import { setTimeout as sleep } from 'node:timers/promises';
+      let length = 0;
+      for await (const chunk of net.connect(7, 'server')) length += await sleep(100, chunk.length);
+      console.log(length);
+    `,
+  });
+  expect(output['client']).toEqual([String(received)]);
+});
+
 it.each<Fault>([
   { kind: 'replay', ppm: 1_000_000, afterMicros: 2 * SECOND, at: 0, until: SECOND },
   { kind: 'duplication', ppm: 1_000_000, spreadMicros: 5 * SECOND, at: 0, until: SECOND },

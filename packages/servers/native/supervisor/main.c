@@ -86,6 +86,7 @@ static void carry_out(const struct request *request, const char *bytes) {
     case REQUEST_CLOSE: return close_connection(request->connection, request->argument == 1);
     case REQUEST_SIGNAL: return signal_server(request->connection, request->argument);
     case REQUEST_CONNECTED: return establish_connection(request->connection);
+    case REQUEST_ACKNOWLEDGE: return acknowledge_output(request->connection);
     case REQUEST_LIST_UNSYNCED:
       crash();
       return list_unsynced();

@@ -62,6 +62,8 @@ enum operation {
   REQUEST_FLIP_BIT,
   /* Undoes the flip whose label is the payload, unless that byte has changed since. */
   REQUEST_REPAIR,
+  /* Says that the peer has all output up to the connection's last RECORD_FILLING. */
+  REQUEST_ACKNOWLEDGE,
 };
 
 /* A directory entry change can only be kept if all earlier ones are kept too. */
@@ -169,6 +171,8 @@ enum record_kind {
   RECORD_CALL_ENDED,
   /* REQUEST_FLIP_BIT has found data to corrupt. */
   RECORD_FLIPPED,
+  /* The send buffer of connection `value` is filling up. Not sent again until REQUEST_ACKNOWLEDGE. */
+  RECORD_FILLING,
 };
 
 /* A record header, followed by `length` bytes of payload. */

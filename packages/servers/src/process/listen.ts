@@ -43,14 +43,17 @@ export interface Session {
 /** The sending side of a connection. */
 export class Connection {
   readonly #socket: net.Socket;
+  readonly #tcp: net.Socket;
   readonly #failures: ServerFailures;
   #isStalled = false;
   #isClosing = false;
   /** A delayed reply, followed by the replies queued behind it. */
   readonly #waiting: Buffer[] = [];
 
-  constructor(socket: net.Socket, failures: ServerFailures) {
+  /** If `socket` uses TLS, `tcp` is the socket below it. */
+  constructor(socket: net.Socket, failures: ServerFailures, tcp = socket) {
     this.#socket = socket;
+    this.#tcp = tcp;
     this.#failures = failures;
   }
 
@@ -76,6 +79,11 @@ export class Connection {
     } else {
       this.#socket.write(bytes);
     }
+  }
+
+  /** Calls back once the peer has acknowledged what was sent so far, unless the connection closes first. */
+  whenAcknowledged(callBack: () => void): void {
+    Reflect.get(this.#tcp, '_handle')?.[Symbol.for('barksim.whenAcknowledged')](callBack);
   }
 
   #sendWaiting(): void {
@@ -105,7 +113,6 @@ export function listen(
   { port, failures = {}, keepAliveMillis, allowHalfOpen = false, offersTls = false }: ListenOptions,
   createSession: (connection: Connection) => Session,
 ): net.Server {
-  const serve = (socket: net.Socket): void => feedSession(socket, createSession(new Connection(socket, failures)));
   const server = net.createServer({ allowHalfOpen }, (socket) => {
     if (!server.listening || occurs(failures.refuse)) {
       socket.resetAndDestroy();
@@ -117,6 +124,8 @@ export function listen(
     }
     socket.setNoDelay(true);
     if (keepAliveMillis !== undefined) socket.setKeepAlive(true, keepAliveMillis);
+    const serve = (plain: net.Socket): void =>
+      feedSession(plain, createSession(new Connection(plain, failures, socket)));
     if (offersTls) offerTls(socket, serve);
     else serve(socket);
   });

@@ -151,6 +151,8 @@ export class Relay implements Device<RelayInput, RelayAction[]>, DataSource {
         return this.#sockets.accept(input.socket, input.port, input.peer);
       case 'connected':
         return this.#sockets.establish(input.socket);
+      case 'acknowledged':
+        return this.#sockets.acknowledge(input.socket);
       case 'datagram':
         return link.deliver(input);
       case 'data':

@@ -22,6 +22,8 @@ export class ServerSockets {
   readonly #closedSockets = new Set<number>();
   /** Clients that haven't been passed to the server yet. See `Protocol.waitsForClient`. */
   readonly #silentClients = new Map<number, Endpoint>();
+  /** The connections whose output awaits an acknowledgement, by socket. */
+  readonly #awaitedAcks = new Map<number, number>();
   readonly #openPorts = new Set<number>();
   #outboundCount = 0;
 
@@ -68,6 +70,12 @@ export class ServerSockets {
     if (known !== undefined) this.#server.link.establish(known.connection);
   }
 
+  /** Frees the part of the server's send buffer that it has asked about. */
+  acknowledge(socket: number): void {
+    const connection = this.#awaitedAcks.get(socket);
+    if (this.#awaitedAcks.delete(socket)) this.#server.link.acknowledge(connection!);
+  }
+
   passBytes(socket: number, bytes: string): void {
     const peer = this.#silentClients.get(socket);
     if (this.#silentClients.delete(socket)) this.#openSession(socket, peer!);
@@ -91,6 +99,8 @@ export class ServerSockets {
     this.#silentClients.delete(socket);
     this.endInput(socket, false);
     this.#sockets.delete(socket);
+    // A writer that waits for room has to wake up, to learn that its peer is gone.
+    this.acknowledge(socket);
   }
 
   terminateSessions(): void {
@@ -138,6 +148,10 @@ export class ServerSockets {
         this.#server.moments.noteOutput(this.#sockets.get(socket)?.isClient === true, bytes);
         session?.fromServer?.(bytes);
         this.#server.actions.push({ type: 'send', socket, bytes: session?.adaptOutput?.(bytes) ?? bytes });
+      },
+      onFilling: (connection) => {
+        this.#awaitedAcks.set(socket, connection);
+        this.#server.actions.push({ type: 'await-ack', socket });
       },
       onClose: () => {
         session?.onClose?.();

@@ -32,6 +32,11 @@ function dispatch(action: RelayAction): void {
       return connect(action.socket, action.peer);
     case 'send':
       return connections.get(action.socket)?.send(Buffer.from(action.bytes, 'latin1'));
+    case 'await-ack':
+      return connections.get(action.socket)?.whenAcknowledged(() => {
+        // The rest of the relay's actions come first.
+        queueMicrotask(() => pass({ type: 'acknowledged', socket: action.socket }));
+      });
     case 'close':
       return connections.get(action.socket)?.close();
     case 'reset':

@@ -26,7 +26,7 @@ export type RelayInput =
   | { readonly type: 'boot' | 'tick' | 'stop' | 'terminate-sessions' | 'flushed' }
   | { readonly type: 'accept'; readonly socket: number; readonly port: number; readonly peer: Endpoint }
   | { readonly type: 'data'; readonly socket: number; readonly bytes: string }
-  | { readonly type: 'connected' | 'end' | 'reset' | 'close'; readonly socket: number };
+  | { readonly type: 'connected' | 'acknowledged' | 'end' | 'reset' | 'close'; readonly socket: number };
 
 export type RelayAction =
   | ({ readonly type: 'datagram' } & Datagram)
@@ -34,6 +34,8 @@ export type RelayAction =
   | { readonly type: 'connect'; readonly socket: number; readonly peer: Endpoint }
   | { readonly type: 'send'; readonly socket: number; readonly bytes: string }
   | { readonly type: 'close' | 'reset'; readonly socket: number }
+  /** Asks for the input `acknowledged`, once the peer has everything that was sent on the socket. */
+  | { readonly type: 'await-ack'; readonly socket: number }
   | { readonly type: 'tick'; readonly delayMicros: Micros }
   /** Asks for the input `flushed`, which confirms that all earlier actions have been carried out. */
   | { readonly type: 'flush' }

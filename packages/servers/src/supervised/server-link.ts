@@ -20,6 +20,8 @@ type Order = Pick<ServerRequest, 'operation' | 'connection' | 'argument' | 'byte
 /** Receives a connection's output. Requests made from these callbacks are queued behind the current request. */
 export interface Receiver {
   onData(bytes: string, connection: number): void;
+  /** Asks for a call to `ServerLink.acknowledge`, once the output so far has arrived. Default: it has. */
+  onFilling?(connection: number): void;
   onClose?(): void;
 }
 
@@ -143,6 +145,11 @@ export class ServerLink {
     this.#request({ operation: 'send', connection, bytes });
   }
 
+  /** Makes room in a connection's send buffer. See `Receiver.onFilling`. */
+  acknowledge(connection: number): void {
+    this.#request({ operation: 'acknowledge', connection });
+  }
+
   deliver(datagram: Datagram): void {
     this.#request({ operation: 'datagram', argument: datagram.port, bytes: encodeDatagram(datagram) });
   }
@@ -213,6 +220,11 @@ export class ServerLink {
       const receiver = this.#receivers.get(connection);
       if (bytes !== '') receiver?.onData(bytes, connection);
       if (isClosed && this.#receivers.delete(connection)) receiver!.onClose?.();
+    }
+    for (const connection of reply.filling ?? []) {
+      const receiver = this.#receivers.get(connection);
+      if (receiver?.onFilling !== undefined) receiver.onFilling(connection);
+      else if (receiver !== undefined) this.acknowledge(connection);
     }
   }
 

@@ -21,6 +21,7 @@ const OPERATIONS = [
   'continue',
   'flip-bit',
   'repair',
+  'acknowledge',
 ] as const;
 /** The types of records in a reply, in the order of `enum record_kind` in protocol.h. */
 const RECORD_KINDS = [
@@ -50,6 +51,7 @@ const RECORD_KINDS = [
   'file-call',
   'call-ended',
   'flipped',
+  'filling',
 ] as const;
 const REQUEST_BYTES = 48;
 const RECORD_BYTES = 16;
@@ -143,6 +145,8 @@ export interface ServerReply {
   hasSynced?: true;
   /** Set if the request carried input for a socket that the server had already closed. */
   resets?: true;
+  /** The connections whose send buffer is filling up. Each needs an `acknowledge` request. */
+  filling?: number[];
   /** The TCP ports that the server started listening on. */
   listens?: number[];
   /** The UDP ports that the server bound. */
@@ -260,6 +264,7 @@ export function addRecord(reply: ServerReply, { kind, value, bytes }: Supervisor
   else if (kind === 'done') reply.wakeMicros = value < 0 ? null : value - UPTIME_MICROS;
   else if (kind === 'synced') reply.hasSynced = true;
   else if (kind === 'resets') reply.resets = true;
+  else if (kind === 'filling') (reply.filling ??= []).push(value);
   else if (kind === 'listens') (reply.listens ??= []).push(value);
   else if (kind === 'receives') (reply.receives ??= []).push(value);
   else if (kind === 'listens-locally') (reply.listensLocally ??= []).push(value);
@@ -308,6 +313,7 @@ export function isValidReply(reply: ServerReply): boolean {
     [listens, receives, listensLocally].every((ports) => ports.every(isPort)) &&
     datagrams.every(({ port, peer, bytes }) => isPort(port) && isEndpoint(peer) && isText(bytes)) &&
     connects.every(({ connection, peer }) => Number.isInteger(connection) && isEndpoint(peer)) &&
+    (reply.filling ?? []).every(Number.isInteger) &&
     refusedCalls.every(isText) &&
     stalls.every(({ call, micros }) => isText(call) && Number.isInteger(micros)) &&
     isText(reply.printed ?? '') &&

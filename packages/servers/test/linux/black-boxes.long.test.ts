@@ -2,10 +2,12 @@
  * Tests faults, histories, stories and server recordings for Linux programs, using `register.py` as both the server and
  * the client.
  */
+import path from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
-import { defineScenario, linearizable, type ScenarioOptions } from '@barksim/authoring';
+import { defineScenario, eventually, linearizable, type ScenarioOptions } from '@barksim/authoring';
 import { register } from '@barksim/authoring/protocols';
 import { withStory } from '@barksim/debugger';
+import { nodeProcess } from '@barksim/services';
 import {
   callFromEventLoop,
   failureOf,
@@ -17,6 +19,7 @@ import {
 } from '@barksim/sim-core';
 import { linuxClient, linuxServer } from '../../src/index.ts';
 import { needPython, pythonProgram } from '../python-program.ts';
+import { writeFiles } from '../write-files.ts';
 
 type Faults = NonNullable<ScenarioOptions<any, any>['faults']>;
 
@@ -89,6 +92,31 @@ it('delivers a reply after a half-close, and fails writes to a peer that is gone
   const [{ seen, atMicros } = {}] = (await run(scenario)).violations;
   expect(seen).toContain('client exits with code 5');
   expect(atMicros).toBeGreaterThan(4 * SECOND);
+});
+
+it.each([
+  ['accepts part of a write, and then nothing, until the peer has caught up', 'fills', 'resume', 35_000],
+  ['blocks a writer until the peer reads, and is delivered after the exit', 'blocks', 'resume', 1_000_000],
+  ['wakes a blocked writer when the peer goes away', 'fails', 'destroy', 0],
+])('a full send buffer %s', async (_claim, mode, action, bytes) => {
+  const client = `
+    import net from 'node:net';
+    let count = 0;
+    const socket = net.connect(7000, 'server').on('data', ({ length }) => (count += length)).pause();
+    socket.on('close', () => process.exit(count === ${bytes} ? 0 : 5));
+    setTimeout(() => socket.${action}(), ${mode === 'fills' ? 500 : 2000});
+    setTimeout(() => process.exit(6), 8000);`;
+  const scenario = defineScenario({
+    name: 'send-buffer',
+    nodes: {
+      server: linuxServer({ ...pythonProgram(new URL('send-buffer.py', import.meta.url), mode), port: 7000 }),
+      client: nodeProcess(path.join(writeFiles({ 'client.mjs': client }), 'client.mjs')),
+    },
+    faults: [],
+    duration: '10s',
+    checks: [eventually('the server exits', ({ server }) => !server.isUp)],
+  });
+  expect((await run(scenario)).violations).toEqual([]);
 });
 
 it('warns of lost temporary files only after a restart, and only if the data directory is unused', async () => {

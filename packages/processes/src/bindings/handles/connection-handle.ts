@@ -1,5 +1,6 @@
 /** The handle for a TCP or Unix socket connection. */
 import { errnoOf } from '../../errors/system-error.ts';
+import { WHEN_ACKNOWLEDGED } from '../../guest/device.ts';
 import type { AcceptListener, SocketListener } from '../../guest/guest-listener.ts';
 import type { Guest, GuestHandle } from '../../guest/guest.ts';
 import { IPV6_PREFIX } from '../../guest/host-names.ts';
@@ -222,6 +223,11 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
     if (isAccepted) return 0;
     this.#pendingRequests.add(request);
     return 'pending';
+  }
+
+  /** Only for barksim's own servers. See `TcpConnection.whenAcknowledged`. Never calls back if the connection fails. */
+  [WHEN_ACKNOWLEDGED](callBack: () => void): void {
+    this.#liveConnection?.whenAcknowledged(callBack);
   }
 
   /** The number of bytes that the operating system hasn't accepted yet. */

@@ -42,6 +42,8 @@ struct socket {
   int error;
   /* The protocol's connection number, if the other end is in barksim. */
   int connection;
+  /* The bytes in the send buffer, and how many of them the next REQUEST_ACKNOWLEDGE frees. */
+  size_t buffered_bytes, awaited_bytes;
   int reader_id;
   /* The listener holding this connection until it is accepted. A listener counts these in `waiting_count`. */
   struct socket *listener;

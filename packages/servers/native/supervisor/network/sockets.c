@@ -15,11 +15,46 @@ enum { TYPE_FLAGS = SOCK_NONBLOCK | SOCK_CLOEXEC };
 /* IPPROTO_MPTCP and SO_INCOMING_NAPI_ID, which older headers lack. */
 enum { MULTIPATH_TCP = 262, INCOMING_NAPI_ID = 56 };
 
+/* The limits for SO_SNDBUF in socket(7), where `net.core.wmem_max` has its usual value. */
+enum { MIN_SEND_BUFFER_BYTES = 4608, MAX_SEND_BUFFER_OPTION = 212992 };
+
 static int outbound_count;
 
 void reset_ports(void) {
   outbound_count = 0;
   reset_chosen_ports();
+}
+
+/* ---- The send buffer ---- */
+
+static unsigned *send_buffer_option(struct socket *socket) {
+  return &socket->options[find_kept_option(SOL_SOCKET, SO_SNDBUF)];
+}
+
+/* Linux doubles the size that a program asks for. */
+static size_t send_buffer_bytes(struct socket *socket) {
+  unsigned wanted = *send_buffer_option(socket);
+  return wanted == 0 ? STREAM_BYTES : MAX(2 * MIN(wanted, MAX_SEND_BUFFER_OPTION), MIN_SEND_BUFFER_BYTES);
+}
+
+static size_t room_of(struct socket *socket) {
+  size_t capacity = send_buffer_bytes(socket);
+  return socket->connection == NO_CONNECTION ? capacity : capacity - MIN(socket->buffered_bytes, capacity);
+}
+
+/* Asking after every write would double the requests. So up to an eighth of the buffer can hold bytes that arrived. */
+static void await_acknowledgement(struct socket *socket) {
+  if (socket->awaited_bytes > 0 || socket->buffered_bytes < send_buffer_bytes(socket) / 8) return;
+  socket->awaited_bytes = socket->buffered_bytes;
+  reply(RECORD_FILLING, socket->connection);
+}
+
+static long send_to_barksim(struct socket *socket, const void *bytes, size_t length) {
+  size_t count = MIN(length, room_of(socket));
+  if (count > 0) reply_with(RECORD_DATA, socket->connection, bytes, count);
+  socket->buffered_bytes += count;
+  await_acknowledgement(socket);
+  return count > 0 ? (long)count : -EAGAIN;
 }
 
 /* ---- File operations ---- */
@@ -45,8 +80,7 @@ static long write_socket(struct file *file, const void *bytes, size_t length) {
   if (socket->error != 0) return -take_error(socket);
   if (socket->state == CONNECTING) return -EAGAIN;
   if (socket->connection == NO_CONNECTION || socket->stream.has_output_ended) return write_stream(file, bytes, length);
-  reply_with(RECORD_DATA, socket->connection, bytes, length);
-  return length;
+  return send_to_barksim(socket, bytes, length);
 }
 
 static int events_of_socket(struct file *file, struct thread *thread) {
@@ -59,7 +93,7 @@ static int events_of_socket(struct file *file, struct thread *thread) {
   bool has_output_ended = stream->has_output_ended || (socket->name.family == AF_UNIX && stream->peer == NULL);
   int events = socket->error != 0 ? POLLERR : 0;
   if (unread_bytes_of(file) > 0) events |= POLLIN;
-  if (has_room(stream) || has_output_ended) events |= POLLOUT;
+  if ((has_room(stream) && room_of(socket) > 0) || has_output_ended) events |= POLLOUT;
   if (stream->has_input_ended) events |= POLLIN | POLLRDHUP | (has_output_ended ? POLLHUP : 0);
   return events;
 }
@@ -267,6 +301,7 @@ static struct socket *add_waiting(struct socket *listener, struct name name, str
   socket->name = name;
   socket->peer_name = peer_name;
   socket->listener = listener;
+  *send_buffer_option(socket) = *send_buffer_option(listener);
   listener->waiting_count += 1;
   listener->stream.file.input_edges += 1;
   return socket;
@@ -397,8 +432,8 @@ static long integer_option(struct socket *socket, int level, int option) {
     case SO_ACCEPTCONN: return socket->state == LISTENING;
     /* The JVM queries this option. */
     case INCOMING_NAPI_ID: return 0;
-    case SO_RCVBUF:
-    case SO_SNDBUF: return STREAM_BYTES;
+    case SO_RCVBUF: return STREAM_BYTES;
+    case SO_SNDBUF: return send_buffer_bytes(socket);
   }
   long index = find_kept_option(level, option);
   return index < 0 ? index : socket->options[index];
@@ -467,6 +502,15 @@ void receive_input(int connection, const void *bytes, size_t length) {
   struct socket *socket = find_connection(connection);
   if (socket != NULL) add_input(&socket->stream, bytes, length);
   else reply(RECORD_RESETS, connection);
+}
+
+void acknowledge_output(int connection) {
+  struct socket *socket = find_connection(connection);
+  if (socket == NULL) return;
+  socket->buffered_bytes -= socket->awaited_bytes;
+  socket->awaited_bytes = 0;
+  socket->stream.file.output_edges += 1;
+  await_acknowledgement(socket);
 }
 
 void close_connection(int connection, bool is_reset) {

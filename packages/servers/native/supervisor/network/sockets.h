@@ -1,6 +1,7 @@
 /*
  * TCP over IPv4, and Unix stream sockets. The other end of a connection is in barksim, or in the same server.
- * Output to barksim never blocks. Most options have no effect. network/udp.h handles datagrams.
+ * Output to barksim waits in a send buffer until the peer acknowledges it. Most options have no effect.
+ * network/udp.h handles datagrams.
  */
 #pragma once
 
@@ -12,6 +13,7 @@ void reset_ports(void);
 void open_connection(int connection, const char *description);
 void establish_connection(int connection);
 void receive_input(int connection, const void *bytes, size_t length);
+void acknowledge_output(int connection);
 void close_connection(int connection, bool is_reset);
 
 /* Returns the process that last read or accepted the connection, or NULL. */
