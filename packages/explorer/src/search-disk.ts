@@ -24,7 +24,7 @@ interface LogData {
 export interface FailingCall {
   /** The call's position in `SearchDisk.calls`. */
   readonly position: number;
-  /** Only `sync-fails` makes a sync fail, and only the other two a write. */
+  /** `sync-fails` only hits syncs, and the other two only hit writes. */
   readonly cause: NonNullable<ExploreScope['diskErrors']>[number];
 }
 

@@ -70,8 +70,8 @@ function describeKind(kind: string, coverage: Counts, drawn: readonly string[]):
     return `No '${kind}' fault had an effect. Run more seeds, or choose faults that affect what the nodes do.`;
   if (drawn.includes(kind) && findFaultDefinition(kind)?.damagesDurable === true)
     return (
-      `No '${kind}' fault started. By default, only a minority of the servers may be damaged, so with fewer than ` +
-      'three, set `faults: { atMost: { damaged: 1 } }`. Otherwise, run more seeds.'
+      `No '${kind}' fault started. Check \`faults.atMost.damaged\`, or run more seeds. Its default is a minority of ` +
+      'the servers, which is 0 if you have only one or two.'
     );
   if (drawn.includes(kind))
     return `No '${kind}' fault started. Run more seeds, and check its target nodes and the limits in \`atMost\`.`;

@@ -27,7 +27,7 @@ interface SyncScope {
   readonly isOrdered: boolean;
 }
 
-/** Returns the journal of the changes that are in the page cache now. A journal lasts until the next power loss. */
+/** Returns the journal for the page cache. A power loss or a sync of the whole disk starts a new one. */
 export function journalOf(pageCache: PageCache): EntryJournal {
   return journalOfEpoch(pageCache.epoch);
 }

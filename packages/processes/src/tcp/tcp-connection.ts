@@ -14,7 +14,7 @@
  * - TIME_WAIT. Connections have random ids, so stale segments can't reach a new connection. Ports never run out.
  * - A kernel that runs independently of the process. The process owns the TCP state, which keeps the model small. A
  *   paused process responds to keepalive probes but doesn't acknowledge data, and after a process exits, its send
- *   buffer is sent once but never retransmitted.
+ *   buffer is sent once more, but never again.
  *
  * Sequence numbers count segments instead of bytes, which is easier to read in traces.
  */
@@ -91,6 +91,8 @@ export interface Endpoints {
 interface Waiter {
   readonly acknowledgedBytes: number;
   readonly callBack: () => void;
+  /** Called instead if the connection ends first. */
+  readonly onGivenUp?: () => void;
 }
 
 export class TcpConnection {
@@ -194,18 +196,23 @@ export class TcpConnection {
     this.interceptor?.onWrite(bytes);
     this.#unsent += bytes;
     this.#writtenBytes += bytes.length;
-    this.#wait(this.#writtenBytes - this.#stack.owner.sendBufferBytes, onAccepted);
+    this.#wait({ acknowledgedBytes: this.#writtenBytes - this.#stack.owner.sendBufferBytes, callBack: onAccepted });
     this.#sendQueued();
   }
 
-  /** Calls back, possibly synchronously, once the peer has acknowledged everything that was written so far. */
+  /** Calls back, possibly synchronously, once the peer has acknowledged everything so far, or never will. */
   whenAcknowledged(callBack: () => void): void {
-    this.#wait(this.#writtenBytes, callBack);
+    if (this.isClosed || this.#isCutOff) callBack();
+    else this.#wait({ acknowledgedBytes: this.#writtenBytes, callBack, onGivenUp: callBack });
   }
 
-  #wait(acknowledgedBytes: number, callBack: () => void): void {
-    if (acknowledgedBytes <= this.#acknowledgedBytes) callBack();
-    else this.#waiters.push({ acknowledgedBytes, callBack });
+  #wait(waiter: Waiter): void {
+    if (waiter.acknowledgedBytes <= this.#acknowledgedBytes) waiter.callBack();
+    else this.#waiters.push(waiter);
+  }
+
+  #giveUpWaiters(): void {
+    for (const { onGivenUp } of this.#waiters.splice(0)) if (onGivenUp) this.#stack.owner.enter(onGivenUp);
   }
 
   #wakeWaiters(): void {
@@ -309,11 +316,14 @@ export class TcpConnection {
   }
 
   #resend(segment: Data | undefined): void {
-    if (segment === undefined) return;
+    if (segment !== undefined) this.#send(this.#copyOf(segment));
+  }
+
+  #copyOf(segment: Data): Data {
     const copy = { ...segment, ack: this.#expected };
     const piece = STREAM_PIECES.get(segment);
     if (piece !== undefined) STREAM_PIECES.set(copy, piece);
-    this.#send(copy);
+    return copy;
   }
 
   // Receiving.
@@ -369,6 +379,7 @@ export class TcpConnection {
     if (ack < this.#recoverBelow) this.#resend(this.#inFlight[0]);
     this.#sendQueued();
     if (this.#waiters.length > 0) this.#stack.owner.enter(() => this.#wakeWaiters());
+    if (this.#isCutOff && this.#inFlight.length === 0) this.#giveUpWaiters();
     this.#forgetIfDone();
   }
 
@@ -565,7 +576,9 @@ export class TcpConnection {
     this.isClosed = true;
     if (this.middlebox?.passes(this.#stack.nowMicros) === false) return [];
     if (this.#hasUnreadData || !this.isOpen) return [this.#resetSegment];
-    if (this.#hasSentEnd) return [];
+    // Any of these may have been lost, and this is their last chance.
+    const resent = this.#inFlight.map((segment) => this.#copyOf(segment));
+    if (this.#hasSentEnd) return resent;
     const segments: Segment[] = [];
     const add = (type: 'data' | 'fin', bytes: string): Data => {
       const sequence = this.#nextSequence + segments.length;
@@ -577,7 +590,7 @@ export class TcpConnection {
     // Nobody is left to wait for the window, so the rest of the send buffer leaves as one segment.
     if (this.#unsent !== '') this.#notePiece(add('data', this.#unsent));
     add('fin', '');
-    return segments;
+    return [...resent, ...segments];
   }
 
   /** Resets both ends, as if a device between them had dropped the connection. */
@@ -601,6 +614,7 @@ export class TcpConnection {
     this.isClosed = true;
     for (const purpose of this.#timers.keys()) this.#stopTimer(purpose);
     this.#stack.forget(this);
+    this.#giveUpWaiters();
   }
 
   get #address(): { readonly connection: number; readonly to: Side } {

@@ -81,7 +81,7 @@ export class Connection {
     }
   }
 
-  /** Calls back once the peer has acknowledged what was sent so far, unless the connection closes first. */
+  /** Calls back once the peer has acknowledged what was sent so far, or never will. A closed socket doesn't. */
   whenAcknowledged(callBack: () => void): void {
     Reflect.get(this.#tcp, '_handle')?.[Symbol.for('barksim.whenAcknowledged')](callBack);
   }

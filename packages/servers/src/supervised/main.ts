@@ -34,8 +34,8 @@ function dispatch(action: RelayAction): void {
       return connections.get(action.socket)?.send(Buffer.from(action.bytes, 'latin1'));
     case 'await-ack':
       return connections.get(action.socket)?.whenAcknowledged(() => {
-        // The rest of the relay's actions come first.
-        queueMicrotask(() => pass({ type: 'acknowledged', socket: action.socket }));
+        // The relay's other actions come first, and so does the error from a failed write.
+        setImmediate(() => pass({ type: 'acknowledged', socket: action.socket }));
       });
     case 'close':
       return connections.get(action.socket)?.close();

@@ -140,7 +140,7 @@ export class ServerLink {
     this.#request({ operation: 'connected', connection });
   }
 
-  /** Sends bytes. The reply is delivered before this returns, unless the server sleeps first. */
+  /** Sends bytes. The reply is delivered before this returns, unless the server sleeps or waits for room. */
   send(connection: number, bytes: string): void {
     this.#request({ operation: 'send', connection, bytes });
   }

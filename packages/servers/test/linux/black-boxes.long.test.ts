@@ -98,13 +98,14 @@ it.each([
   ['accepts part of a write, and then nothing, until the peer has caught up', 'fills', 'resume', 35_000],
   ['blocks a writer until the peer reads, and is delivered after the exit', 'blocks', 'resume', 1_000_000],
   ['wakes a blocked writer when the peer goes away', 'fails', 'destroy', 0],
+  ['wakes a blocked writer whose peer had already closed', 'fails-late', 'destroy', 0],
 ])('a full send buffer %s', async (_claim, mode, action, bytes) => {
   const client = `
     import net from 'node:net';
     let count = 0;
     const socket = net.connect(7000, 'server').on('data', ({ length }) => (count += length)).pause();
     socket.on('close', () => process.exit(count === ${bytes} ? 0 : 5));
-    setTimeout(() => socket.${action}(), ${mode === 'fills' ? 500 : 2000});
+    setTimeout(() => socket.${action}(), ${mode === 'blocks' ? 2000 : 500});
     setTimeout(() => process.exit(6), 8000);`;
   const scenario = defineScenario({
     name: 'send-buffer',

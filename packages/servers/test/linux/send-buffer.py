@@ -20,6 +20,8 @@ elif sys.argv[1] == 'blocks':
     connection.sendall(bytes(1_000_000))
     assert time.monotonic() - start > 1
 else:
+    if sys.argv[1] == 'fails-late':
+        assert connection.recv(1) == b''
     try:
         connection.sendall(bytes(1_000_000))
         sys.exit('the write should have failed')

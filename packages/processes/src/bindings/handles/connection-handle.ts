@@ -225,9 +225,10 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
     return 'pending';
   }
 
-  /** Only for barksim's own servers. See `TcpConnection.whenAcknowledged`. Never calls back if the connection fails. */
+  /** Only for barksim's own servers. See `TcpConnection.whenAcknowledged`. */
   [WHEN_ACKNOWLEDGED](callBack: () => void): void {
-    this.#liveConnection?.whenAcknowledged(callBack);
+    if (this.#connection === undefined) callBack();
+    else this.#connection.whenAcknowledged(callBack);
   }
 
   /** The number of bytes that the operating system hasn't accepted yet. */

@@ -33,8 +33,7 @@ static unsigned *send_buffer_option(struct socket *socket) {
 
 /* Linux doubles the size that a program asks for. */
 static size_t send_buffer_bytes(struct socket *socket) {
-  unsigned wanted = *send_buffer_option(socket);
-  return wanted == 0 ? STREAM_BYTES : MAX(2 * MIN(wanted, MAX_SEND_BUFFER_OPTION), MIN_SEND_BUFFER_BYTES);
+  return MAX(2 * MIN(*send_buffer_option(socket), MAX_SEND_BUFFER_OPTION), MIN_SEND_BUFFER_BYTES);
 }
 
 static size_t room_of(struct socket *socket) {
@@ -42,7 +41,7 @@ static size_t room_of(struct socket *socket) {
   return socket->connection == NO_CONNECTION ? capacity : capacity - MIN(socket->buffered_bytes, capacity);
 }
 
-/* Asking after every write would double the requests. So up to an eighth of the buffer can hold bytes that arrived. */
+/* Asking after every write would double the requests, so the peer may already have an eighth of a buffer's bytes. */
 static void await_acknowledgement(struct socket *socket) {
   if (socket->awaited_bytes > 0 || socket->buffered_bytes < send_buffer_bytes(socket) / 8) return;
   socket->awaited_bytes = socket->buffered_bytes;
@@ -472,7 +471,10 @@ long on_setsockopt(int fd, int level, int option, address_t value, unsigned leng
     return length < sizeof socket->linger ? -EINVAL : READ(value, socket->linger);
   long index = find_kept_option(level, option);
   TRY(index);
-  return read_memory(value, &socket->options[index], MIN(length, sizeof(int)));
+  TRY(read_memory(value, &socket->options[index], MIN(length, sizeof(int))));
+  /* The send buffer may have shrunk. */
+  if (socket->connection != NO_CONNECTION) await_acknowledgement(socket);
+  return 0;
 }
 
 /* ---- Requests from barksim ---- */
