@@ -2,10 +2,12 @@
 import {
   ContractError,
   formatMicros,
+  HOUR,
   LATEST_START_MILLIS,
   MILLISECOND,
   NO_EXCEPTION,
   NO_RUNAWAY,
+  parseMicros,
   type Fault,
   type FaultKind,
   type Micros,
@@ -17,7 +19,7 @@ import { CHECKS } from './checks/check.ts';
 import type { Cluster } from './cluster.ts';
 import { DURATION } from './duration.ts';
 import type { ExploreOptions } from './explore-scope.ts';
-import type { DrawnRun, FaultOptions } from './faults.ts';
+import type { DrawnRun, FaultLimits, FaultOptions } from './faults.ts';
 import type { Groups } from './groups.ts';
 import { forRun } from './per-run.ts';
 import type { FaultPlan } from './random-faults/fault-plan.ts';
@@ -37,7 +39,16 @@ const FAULTS = s.object<FaultOptions>({
   kinds: KINDS,
   except: s.listOf(s.text, "a list, such as ['pause']"),
   on: s.nonEmpty(s.listOf(s.text, "a list, such as ['server']"), 'at least one group (or omit the option)'),
-  atMost: s.object({ damaged: s.count, impaired: s.count }),
+  atMost: s.object<FaultLimits>({
+    damaged: s.count,
+    impaired: s.count,
+    lost: s.count,
+    clockSkew: s.satisfying(isClockSkew, "a duration with a unit, such as '250ms', of at most a day"),
+    clockDriftPpm: s.satisfying(
+      (ppm) => Number.isInteger(ppm) && ppm >= 0 && ppm <= 500_000,
+      'an integer from 0 to 500000, in parts per million, such as 200',
+    ),
+  }),
   orderedWrites: s.trueOrFalse,
   timeouts: s.listOf(DURATION, "a list, such as ['150ms']"),
   until: s.orFunction(s.orNull(DURATION)),
@@ -49,6 +60,12 @@ const FAULTS = s.object<FaultOptions>({
   draw: s.callable(),
   simplifications: s.listOf(s.callable(), 'a list of functions'),
 });
+
+/** A plain number is refused, because it was probably meant as milliseconds. */
+function isClockSkew(skew: unknown): boolean {
+  const micros = typeof skew === 'string' ? parseMicros(skew) : Number.NaN;
+  return Number.isInteger(micros) && micros >= 0 && micros <= 24 * HOUR;
+}
 
 const RULES = s.object<RuleOptions>({
   disable: s.listOf(s.text, "a list such as ['process/answers']"),

@@ -200,9 +200,14 @@ export class Cluster {
     for (const { program } of this.#groups) if (isPlaced(program)) program.prepare?.();
   }
 
-  /** The names of the groups that run off-the-shelf servers, such as Redis. */
+  /** The names of the groups from `barksim/servers`. Their Node.js processes don't run any of the user's code. */
   get readyMadeGroups(): string[] {
     return this.#groups.filter(({ program }) => isPlaced(program) && program.isReadyMade).map(({ name }) => name);
+  }
+
+  /** Like `readyMadeGroups`, but without the user's own Linux programs. */
+  get offTheShelfGroups(): string[] {
+    return this.readyMadeGroups.filter((name) => nodeKindOf(this.programs[name] as AnyProgram).isBlackBox !== true);
   }
 
   /** Returns the groups in `names` that a deploy can replace. */
@@ -232,19 +237,22 @@ export class Cluster {
     return this.#ownGroups.filter(({ name, program }) => on?.includes(name) ?? !(isClient(program) || isStub(program)));
   }
 
-  faultTargets(
-    on: readonly string[] | undefined,
-  ): Pick<FaultTargets, 'nodeCount' | 'servers' | 'sparesClients' | 'versions' | 'hasCapacity' | 'nodeKinds'> {
+  faultTargets(on: readonly string[] | undefined) {
+    const { offTheShelfGroups } = this;
+    const own = this.#serverGroups(undefined).filter(({ name }) => !offTheShelfGroups.includes(name));
     const groups = this.#serverGroups(on);
     const [first, ...others] = groups.map(({ details }) => Object.keys(details.versions ?? {}));
     return {
       nodeCount: this.roster.names.length,
       servers: this.serversByGroup(on).flat(),
+      ownServers: own.flatMap(({ ids }) => ids),
+      linuxClocks: own.filter(({ program }) => isPlaced(program) || !isOnContract(program)).flatMap(({ ids }) => ids),
+      groups: this.roster.groups,
       sparesClients: on !== undefined || this.#hasDriver || this.#groups.some(({ program }) => isStub(program)),
       versions: (first ?? []).filter((version) => others.every((versions) => versions.includes(version))),
       nodeKinds: this.nodeKinds,
       hasCapacity: groups.some(({ details }) => details.capacity !== undefined),
-    };
+    } satisfies Partial<FaultTargets>;
   }
 
   /** Returns the scenario's roles, plus a role for each node name so that faults can refer to nodes by name. */

@@ -6,6 +6,7 @@ import {
   rememberCaller,
   SECOND,
   SeededStreams,
+  type Counts,
   type Harms,
   type Learning,
   type Micros,
@@ -25,6 +26,7 @@ import { checkExplorable, exploreScope } from './explore-scope.ts';
 import type { Groups } from './groups.ts';
 import { PROFILING_SEED, runProfiling, type ProfilingSetup } from './profiling-run.ts';
 import { allowsBranches, roundScopeOf, survivorsOf } from './plans/round-scope.ts';
+import { describeAssumptions, describeUntried } from './random-faults/explain-faults.ts';
 import type { ScenarioOptions } from './scenario-options.ts';
 import { endFaultsEarlier, fewerNodes, startPhaseEarlier } from './simplifications.ts';
 
@@ -136,6 +138,8 @@ function describe(definition: Definition): Scenario {
       written: faults.fixed,
       roles: Object.keys(roles),
     },
+    describeUntried: (coverage) => findUntried(definition, coverage),
+    describeAssumptions: (plan) => describeAssumptions(faults, plan.faults.slice(faults.fixed.length)),
     prepare: () => sample().cluster.prepare(),
     learning,
     draw: (streams, purpose = ALL_CHECKS) => callOptions(locate, () => drawPlan(definition, streams, purpose)),
@@ -173,6 +177,16 @@ function describe(definition: Definition): Scenario {
   };
   outlines.set(scenario, () => ({ cluster: sample().cluster, localhost }));
   return scenario;
+}
+
+function findUntried(definition: Definition, coverage: Counts): string | undefined {
+  const { faults: allowed, learned } = definition;
+  const { plan, cluster } = definition.sample();
+  const isProfiled = allowed.isDrawn && learned !== undefined;
+  const profiled = isProfiled
+    ? { allowed, profile: definition.profile, targets: definition.targetsIn(plan) }
+    : undefined;
+  return describeUntried(allowed, cluster.faultTargets(allowed.on), profiled, coverage);
 }
 
 function learn(definition: Definition, scenario: Scenario, hasFaults: boolean): void {

@@ -35,7 +35,7 @@ import type { Groups } from './groups.ts';
 import { BugList } from './known-bugs.ts';
 import { forRun } from './per-run.ts';
 import { FaultPlan } from './random-faults/fault-plan.ts';
-import type { FaultTargets } from './random-faults/fault-targets.ts';
+import type { ProfiledScenario } from './random-faults/fault-uses.ts';
 import { waitsForChecks } from './recovery.ts';
 import type { ScenarioOptions } from './scenario-options.ts';
 import type { ActivityProfile } from './random-faults/profile.ts';
@@ -99,7 +99,11 @@ export class Definition {
     const isFixed = typeof options.nodes !== 'function' && typeof options.checks !== 'function';
     const { kit } =
       isLazy && !isFixed ? {} : callOptions(locate, () => this.checksFor(this.#drawSettings(sampleStreams())));
-    this.faults = new FaultPlan(this.faultOptions, kit?.defaultFaults, () => this.extension);
+    this.faults = new FaultPlan(
+      this.faultOptions,
+      (kind) => kit?.survives(kind) ?? true,
+      () => this.extension,
+    );
     this.bugs = new BugList(options.bugs ?? {});
     this.fixedCluster = isFixed ? this.#createCluster({ settings: this.#lastChecks!.settings }) : undefined;
     if (this.fixedCluster !== undefined) bindGroups(this, this.#lastChecks!, this.fixedCluster);
@@ -187,9 +191,12 @@ export class Definition {
     throw new ContractError('`draw` needs measurements from a fault-free run: call `learning.learn()` first');
   }
 
-  targetsIn(cluster: Cluster): ReturnType<Cluster['faultTargets']> & Pick<FaultTargets, 'peers'> {
+  targetsIn(plan: Plan): ProfiledScenario['targets'] {
+    const cluster = this.clusterFor(plan);
     const on = this.faults.on ?? (this.faults.isDefault ? cluster.serverGroups : undefined);
-    return { ...cluster.faultTargets(on), ...this.extension?.findTargets(cluster) };
+    const { defaults, links = [] } = this.networkFor(plan);
+    const isFifo = defaults.fifo && links.length === 0;
+    return { ...cluster.faultTargets(on), isFifo, ...this.extension?.findTargets(cluster) };
   }
 
   rolesFor({ settings }: Plan): NonNullable<FaultOptions['roles']> {

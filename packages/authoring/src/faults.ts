@@ -34,7 +34,7 @@ export interface FaultOptions<Name extends string = string, Views = any, Setting
    * or clock faults either.
    */
   readonly on?: readonly Name[];
-  /** The most damage that the system is designed to survive. */
+  /** The system's assumptions, such as a bound on clock skew. Random faults go up to these limits, and no further. */
   readonly atMost?: FaultLimits;
   /**
    * Declares that the file system saves writes in the order in which they were made. Random power losses then only keep
@@ -62,7 +62,7 @@ export interface FaultOptions<Name extends string = string, Views = any, Setting
   readonly simplifications?: readonly Simplification<NoInfer<Settings>>[];
 }
 
-/** The most damage that the system is designed to survive. */
+/** The worst conditions that the system is designed to survive. */
 export interface FaultLimits {
   /**
    * Maximum number of servers that may lose or corrupt durable data in a run. Default: 0, or a minority of the servers
@@ -74,6 +74,18 @@ export interface FaultLimits {
    * second after its fault ends, which gives it time to recover. Default: no limit.
    */
   readonly impaired?: number;
+  /**
+   * Number of servers that may fail and never return. They all belong to one group, which keeps at least one server.
+   * Default: 0, but servers from `barksim/servers` lose a member if they can fail over.
+   */
+  readonly lost?: number;
+  /**
+   * Maximum difference between any two wall clocks, or between one of them and the true time. Default: each clock is
+   * off by up to 30 seconds, or by a third of the time until the faults end if that is less.
+   */
+  readonly clockSkew?: Exclude<Duration, number>;
+  /** Maximum error in any clock's rate, in parts per million. Default: 83,333, which is chrony's fastest correction. */
+  readonly clockDriftPpm?: number;
 }
 
 /** Normalizes the `faults` option to its object form. */

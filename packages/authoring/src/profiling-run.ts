@@ -182,7 +182,8 @@ class ActivityRecorder {
         this.#uses.usesNetwork ||= to !== host.id;
         const isContact = message.type === handshakeType || message.type === datagramType;
         if (isContact && to !== host.id) this.#noteContact(this.#cluster.groupOf(host.id), this.#cluster.groupOf(to));
-        this.#uses.sendsDatagrams ||= message.type === datagramType && to !== host.id;
+        const isDatagram = handshakeType === undefined || message.type === datagramType;
+        this.#uses.sendsDatagrams ||= isDatagram && to !== host.id;
         this.#uses.opensConnections ||= message.type === handshakeType;
         if (to !== host.id) noteCall?.({ kind: message.type, medium: 'message' });
         host[send](to, message);

@@ -57,12 +57,13 @@ export function gracePeriodOf(
 }
 
 /**
- * Returns the total of the faults' backward clock corrections, rounded down to minutes. A deadline that a program
+ * Returns the total of the permanent backward clock steps, rounded down to minutes. A deadline that a program
  * stored before them expires that much later.
  */
 function setbackOf(faults: readonly Fault[]): Micros {
   let micros = 0;
-  for (const fault of faults) if (fault.kind === 'clock-correction') micros += Math.max(0, -fault.stepMicros);
+  for (const fault of faults)
+    if (fault.kind === 'clock-step' && fault.until === undefined) micros += Math.max(0, -fault.stepMicros);
   return micros - (micros % MINUTE);
 }
 

@@ -19,5 +19,4 @@ export type { DataSource, IdVariant, Row, Snapshot, Tables } from './serial-runs
 export { noteFailedRace, prepareSnapshots, readSnapshot } from './serial-runs/snapshots/read-snapshot.ts';
 export type { ServiceStatus } from './watch/service-status.ts';
 export type { ReplicatedProgram } from './faults/targeting/fault-targets.ts';
-export { isLostMember } from './faults/kinds/lost-member.ts';
 export { LastOutput } from './watch/last-output.ts';

@@ -36,8 +36,6 @@ export interface Kit {
   timeoutOf(cluster: Pick<KitCluster, 'timeouts' | 'endMicros'>): Micros;
   /** Whether the protocol is designed to stay safe under this kind of fault. */
   survives(kind: FaultKind): boolean;
-  /** The fault kinds to use if the scenario doesn't list any. */
-  readonly defaultFaults?: readonly FaultKind[];
   /** Returns the protocol's scripted fault sequences. A run skips any that need a disallowed fault kind. */
   listSituations(cluster: KitCluster): readonly Situation<undefined>[];
 }

@@ -86,8 +86,7 @@ function drawKinds(
   // A kit's roles, such as `leader`, would lead faults to its group even if `faults.on` leaves that group out.
   const sparesKit = kit !== undefined && faults.on?.includes(kit.group) === false;
   const targets: FaultTargets = {
-    ...definition.targetsIn(definition.clusterFor(plan)),
-    groups: definition.clusterFor(plan).roster.groups,
+    ...definition.targetsIn(plan),
     roles: Object.keys(sparesKit ? (definition.faultOptions.roles ?? {}) : definition.rolesFor(plan)),
     endMicros: (definition.faultsEndOf(plan) ?? definition.durationMicros) - startMicros,
     durationMicros: definition.durationOf(plan) - startMicros,

@@ -52,18 +52,18 @@ export function allowsBranches(definition: Definition): boolean {
   const { draw, atMost, budget } = definition.faultOptions;
   if (draw === undefined) return true;
   return (
-    (atMost ?? budget) !== undefined && sampleOf(definition).every(({ requiresFaults }) => requiresFaults !== true)
+    (atMost?.damaged ?? atMost?.impaired ?? budget) !== undefined &&
+    sampleOf(definition).every(({ requiresFaults }) => requiresFaults !== true)
   );
 }
 
 /** Says which nodes use their disks, and which of them keep their writes in order. */
 export function survivorOptionsOf(definition: Definition, plan: Plan, servers: readonly NodeId[]): SurvivorOptions {
-  const { readyMadeGroups, nodeKinds, roster } = definition.clusterFor(plan);
+  const { offTheShelfGroups, nodeKinds, roster } = definition.clusterFor(plan);
   const nodesOf = (names: readonly string[]): NodeId[] => names.flatMap((name) => roster.groups[name] ?? []);
   const blackBoxes = [...nodeKinds.keys()].filter((node) => nodeKinds[node]!.isBlackBox === true);
   // Redis, for one, needs a manual repair after a gap in its log, and that isn't a bug in the program under test.
-  // `readyMadeGroups` includes the user's own Linux programs.
-  const offTheShelf = nodesOf(readyMadeGroups).filter((node) => !blackBoxes.includes(node));
+  const offTheShelf = nodesOf(offTheShelfGroups);
   return {
     writers: [...nodesOf(definition.profile.diskUsers), ...blackBoxes],
     ordered: definition.faults.hasOrderedWrites ? [...nodeKinds.keys()] : offTheShelf,
@@ -84,7 +84,7 @@ export function survivorsOf(definition: Definition, plan: Plan, { nodes }: Round
 function limitsOfKinds(definition: Definition, plan: Plan, endMicros: number): Limits {
   const { faults, profile } = definition;
   const cluster = definition.clusterFor(plan);
-  const targets = definition.targetsIn(cluster);
+  const targets = definition.targetsIn(plan);
   const { kit } = definition.checksFor(plan.settings);
   if (kit === undefined) {
     const { peers = [], servers } = targets;

@@ -89,12 +89,11 @@ export function raftKit<State = any, Entry = any, Message = any>(
     moments: raftMomentsOf(view),
     narrate: (servers, own) => raftNarrator(kit, servers, own),
     replica: replicaReader(kit),
-    // A node without a disk cannot be safe after a restart.
-    ...(disk === 'none' && { defaultFaults: ['pause', 'partition', 'connection-reset', 'slow-link'] }),
     listSituations: (cluster) => listSituations(cluster, electionMicros, disk !== 'none'),
     triggerMoments: raftMoments,
     timeoutOf: (cluster) => electionTimeoutOf(cluster, electionMicros),
-    survives: (kind) => disk !== 'none' || (kind !== 'crash' && kind !== 'kill'),
+    // A node without a disk cannot be safe after a restart.
+    survives: (kind) => disk !== 'none' || !['crash', 'kill', 'deploy'].includes(kind),
   };
   return defineCheck(() => ({
     propertyNames: PROPERTY_NAMES,

@@ -146,8 +146,7 @@ function runTargetsOf({ allowed, targets, profile, survivors }: RunOptions): Foc
     dependencies: targets.dependencies ?? [],
     definitions: allowed.definitions,
     draws: (kind) => allowed.draws(kind) && (kind !== 'lost-member' || targets.awaitsFailovers === true),
-    // A scenario that can't survive a sudden clock correction might not survive a gradual one either.
-    slewsClocks: allowed.allowsInKit('clock-slew') && allowed.allowsInKit('clock-correction'),
+    limitsClocks: allowed.limitsClocks,
     trustsMonotonicClocks: false,
   };
 }

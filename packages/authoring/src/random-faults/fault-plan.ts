@@ -5,6 +5,7 @@ import {
   FAULT_KINDS,
   faultProblem,
   findFaultDefinition,
+  parseMicros,
   SECOND,
   sortFaultKinds,
   type Fault,
@@ -16,6 +17,8 @@ import {
 } from '@barksim/sim-core';
 import { toMicros } from '../duration.ts';
 import type { FaultLimits, FaultOptions } from '../faults.ts';
+import type { ClockLimits } from './clock-limits.ts';
+import { DEFAULT_FAULTS } from './default-faults.ts';
 import { failoverMicrosFor } from './failovers.ts';
 import type { FaultTargets } from './fault-targets.ts';
 import { BUILT_IN_KINDS, withGenerator } from './kinds/built-in.ts';
@@ -23,20 +26,7 @@ import type { DrawableKind } from './kinds/generator.ts';
 import type { ActivityProfile } from './profile.ts';
 import type { FaultSteering } from './steering.ts';
 
-/** Faults that are common in production. Any that don't apply to a scenario's nodes are skipped. */
-const DEFAULT_FAULTS: readonly FaultKind[] = [
-  'crash',
-  'pause',
-  'partition',
-  'connection-reset',
-  'refused-connections',
-  'slow-link',
-  'deploy',
-  'idle-drop',
-  'clock-correction',
-  'start-date',
-  'call-fault',
-];
+const DEFAULT_KINDS = DEFAULT_FAULTS.map(({ kind }) => kind);
 
 /** A hint for "unknown name" errors, because services support more faults and rules than state machines. */
 export const WITHOUT_SERVICES = '; more are available in scenarios with a nodeProcess()';
@@ -60,37 +50,41 @@ export class FaultPlan {
   readonly isDefault: boolean;
   /** Whether the scenario's file system keeps writes in order. */
   readonly hasOrderedWrites: boolean;
+  readonly clockLimits: ClockLimits;
   /** The kinds to draw. Undefined means all kinds. */
   readonly #named: readonly FaultKind[] | undefined;
   readonly #except: readonly FaultKind[];
   /** Looked up lazily, because finding the extension may require a run's settings. */
   readonly #extension: () => FaultExtension | undefined;
-  readonly #hasCommonFaults: boolean;
   readonly #limits: FaultLimits;
   readonly #timeouts: readonly Micros[] | undefined;
 
-  /** Throws ContractError if the options conflict. `kitDefaults` overrides which faults `common` selects. */
+  /** Throws ContractError if the options conflict. A kit removes the faults that it can't survive from `common`. */
   constructor(
     options: FaultOptions,
-    kitDefaults: readonly FaultKind[] | undefined,
+    survives: (kind: FaultKind) => boolean,
     extension: () => FaultExtension | undefined,
   ) {
     this.#extension = extension;
     const { kinds: given = 'common', except = [], on, atMost = {}, timeouts } = options;
     this.isDefault = given === 'common';
-    this.#hasCommonFaults = this.isDefault && kitDefaults === undefined;
-    const kinds = given === 'common' ? (kitDefaults ?? DEFAULT_FAULTS) : given;
+    const kinds = given === 'common' ? DEFAULT_KINDS.filter(survives) : given;
     const listed: readonly (FaultKind | Fault)[] | undefined = kinds === 'all' ? undefined : kinds;
     this.#named = listed?.filter((kind) => typeof kind === 'string');
     const both = this.isDefault ? undefined : except.find((kind) => this.#named?.includes(kind));
     if (both !== undefined)
       throw new ContractError(`'${both}' is in both \`faults.kinds\` and \`faults.except\`: remove it from one`);
-    if (!this.isDrawn && except.length > 0) throw needsKinds('faults.except');
-    if (!this.isDrawn && timeouts !== undefined) throw needsKinds('faults.timeouts');
+    if (!this.isDrawn && except.length > 0) throw needsKinds('`faults.except`');
+    if (!this.isDrawn && timeouts !== undefined) throw needsKinds('`faults.timeouts`');
     this.hasOrderedWrites = options.orderedWrites ?? false;
     this.#except = except;
     this.fixed = listed?.filter((kind) => typeof kind === 'object') ?? [];
     this.#limits = atMost;
+    const { clockSkew, clockDriftPpm } = atMost;
+    const skewMicros = clockSkew === undefined ? undefined : parseMicros(clockSkew);
+    this.clockLimits = { skewMicros, driftPpm: clockDriftPpm };
+    if (!this.isDrawn && (this.limitsClocks || this.maxLost > 0))
+      throw needsKinds(this.limitsClocks ? 'a clock limit in `faults.atMost`' : '`faults.atMost.lost`');
     this.on = on;
     this.#timeouts = timeouts?.map((timeout) => toMicros(timeout, '`faults.timeouts`'));
   }
@@ -108,6 +102,15 @@ export class FaultPlan {
   /** Whether `atMost` limits how many servers may be down, paused or cut off at the same time. */
   get limitsImpairment(): boolean {
     return this.#limits.impaired !== undefined;
+  }
+
+  get limitsClocks(): boolean {
+    return (this.clockLimits.skewMicros ?? this.clockLimits.driftPpm) !== undefined;
+  }
+
+  /** How many of the user's servers may fail permanently. */
+  get maxLost(): number {
+    return this.#limits.lost ?? 0;
   }
 
   excludes(kind: FaultKind): boolean {
@@ -128,7 +131,7 @@ export class FaultPlan {
   /** The smallest cluster in which a majority stays healthy under the `atMost` limits. At least 3. */
   get minServers(): number {
     const { damaged = 0, impaired = 0 } = this.#limits;
-    return Math.max(3, 2 * Math.max(damaged, impaired) + 1);
+    return Math.max(3, 2 * Math.max(damaged, impaired, this.maxLost) + 1);
   }
 
   /** The kinds that the scenario lists explicitly. */
@@ -205,7 +208,7 @@ export class FaultPlan {
   /** Whether `kinds` covers this kind. The common faults include every kind added by an extension. */
   #isNamed(kind: FaultKind): boolean {
     if (this.#named?.includes(kind) ?? true) return true;
-    return this.#hasCommonFaults && this.#extension()?.faultKinds.some((added) => added.kind === kind) === true;
+    return this.isDefault && this.#extension()?.faultKinds.some((added) => added.kind === kind) === true;
   }
 
   budget(servers: readonly NodeId[]): FaultBudget {
@@ -226,7 +229,7 @@ export class FaultPlan {
 }
 
 function needsKinds(option: string): ContractError {
-  return new ContractError(`\`${option}\` has no effect, because no fault kinds are enabled: add \`kinds: 'common'\``);
+  return new ContractError(`${option} has no effect, because no fault kinds are enabled: add \`kinds: 'common'\``);
 }
 
 /** Whether every fault of this kind may lose or corrupt durable data. */

@@ -7,6 +7,12 @@ export interface FaultTargets extends Omit<SwarmCluster, 'trustsMonotonicClocks'
   readonly versions: readonly string[];
   /** Whether nodes limit how many messages they process. */
   readonly hasCapacity: boolean;
+  /** The servers that run the user's own code, as opposed to servers from `barksim/servers`. */
+  readonly ownServers: readonly NodeId[];
+  /** The servers whose monotonic clocks may start over at a reboot. The low-level node contract rules that out. */
+  readonly linuxClocks: readonly NodeId[];
+  /** Whether all links keep messages in order. */
+  readonly isFifo: boolean;
   /** The nodes in each group. */
   readonly groups: Readonly<Record<string, readonly NodeId[]>>;
   /** Sets of nodes that can take over from each other. Each set includes at least one node from `servers`. */

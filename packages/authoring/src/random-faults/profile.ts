@@ -15,7 +15,7 @@ export interface ActivityProfile extends Profile {
   readonly readsWallClock: boolean;
   /** Whether any node sent a message to another. */
   readonly usesNetwork: boolean;
-  /** Whether any node sent a UDP datagram to another. */
+  /** Whether any node sent a UDP datagram or a state machine's message to another. */
   readonly sendsDatagrams: boolean;
   readonly opensConnections: boolean;
   /** The groups at both ends of each connection or datagram between two nodes. */

@@ -1,12 +1,13 @@
 /** Tailors the random faults to a scenario, based on its `faults` option and what its nodes did in a fault-free run. */
-import type { Fault, FaultDefinition, FaultKind, NodeId, RandomStreams } from '@barksim/sim-core';
+import type { Fault, FaultKind, NodeId, RandomStreams } from '@barksim/sim-core';
+import { fitClockFaults, sizeClockFaults } from './clock-limits.ts';
 import { drawSwarmFaults, type SwarmException } from './draw-swarm-faults.ts';
 import type { FaultPlan } from './fault-plan.ts';
-import { supportsFault } from './fault-support.ts';
 import type { FaultTargets } from './fault-targets.ts';
+import { explainFutility, listTargets, type ProfiledScenario } from './fault-uses.ts';
 import { builtInKind } from './kinds/built-in.ts';
-import { hasFeature } from './kinds/drawing.ts';
-import { drawKind } from './kinds/generator.ts';
+import { hasFeature, type SwarmCluster } from './kinds/drawing.ts';
+import { drawKind, type DrawableKind } from './kinds/generator.ts';
 import type { ActivityProfile } from './profile.ts';
 import type { CallTargeter } from './targeted-faults.ts';
 
@@ -18,17 +19,13 @@ interface SwarmScenario {
 
 const ONLY_DATE_PPM = 330_000;
 const ONE_GROUP_PPM = 500_000;
-/** TCP hides these faults from programs, so they're only on by default for processes that use UDP. */
-const DATAGRAM_FAULTS: readonly FaultKind[] = ['loss', 'duplication', 'reorder'];
-/** Faults that only affect the wall clock, and don't change when timers fire. */
-const WALL_CLOCK_KINDS: readonly FaultKind[] = ['clock-step', 'clock-slew', 'leap-second'];
 
 export function drawScenarioSwarm(
   streams: RandomStreams,
   all: FaultTargets,
   scenario: SwarmScenario,
 ): readonly Fault[] {
-  const { allowed, profile } = scenario;
+  const { allowed, profile, targeter } = scenario;
   const cluster = { ...(allowed.isDefault ? drawVictims(streams, all) : all), trustsMonotonicClocks: false };
   // Restarts hide most date bugs, so if a program uses local time, some runs only change the start date.
   if (cluster.usesLocalTime === true && allowed.draws('start-date')) {
@@ -37,13 +34,17 @@ export function drawScenarioSwarm(
       return drawKind(builtInKind('start-date'), { random, cluster, at: 0, until: cluster.endMicros });
   }
   const { definitions } = allowed;
-  return drawSwarmFaults(streams, {
+  const profiled = { allowed, profile, targets: cluster };
+  const faults = drawSwarmFaults(streams, {
     ...cluster,
+    ...sizeClockFaults(allowed.clockLimits, cluster),
+    losable: findLosable(allowed, cluster),
     allowsKills: allowed.allowsKills,
     decisiveMicros: allowed.decisiveMicros(cluster, profile),
     definitions,
-    exceptions: Object.fromEntries(definitions.map((each) => [each.kind, exceptionFor(each, cluster, scenario)])),
+    exceptions: Object.fromEntries(definitions.map((each) => [each.kind, exceptionFor(each, profiled, targeter)])),
   });
+  return fitClockFaults(streams.stream('faults/clock-limits'), faults, allowed.clockLimits, cluster);
 }
 
 /**
@@ -62,43 +63,29 @@ function drawVictims(streams: RandomStreams, targets: FaultTargets): FaultTarget
 }
 
 function exceptionFor(
-  definition: FaultDefinition,
-  targets: FaultTargets,
-  scenario: SwarmScenario,
+  definition: DrawableKind,
+  scenario: ProfiledScenario & { readonly targets: FaultTargets },
+  targeter: CallTargeter | undefined,
 ): SwarmException | false {
-  const { allowed, profile, targeter } = scenario;
-  const { servers, groups, versions, hasCapacity } = targets;
+  const { allowed, targets } = scenario;
+  const { versions, hasCapacity } = targets;
   const kind = definition.kind as FaultKind;
-  if (!isInSwarm(kind, targets, scenario) || (kind === 'restart-as' && versions.length === 0)) return false;
-  const supporting = servers.filter((id) => supportsFault(targets, id, kind));
-  if (supporting.length === 0) return false;
-  const writers = profile.diskUsers.flatMap((group) => groups[group] ?? []).filter((id) => supporting.includes(id));
-  if (!allowed.namesKinds && isFutile(definition, profile, writers)) return false;
+  if (!allowed.draws(kind) || (kind === 'restart-as' && versions.length === 0)) return false;
+  if (allowed.isDefault && allowed.steering?.isInSwarms(kind, targets) === false) return false;
+  const servers = listTargets(definition, scenario);
+  if (servers.length === 0 || (!allowed.namesKinds && explainFutility(kind, scenario) !== undefined)) return false;
   const usual: SwarmException =
     kind === 'call-fault' ? { draw: ({ random, at }) => targeter!.drawOne(random, at) } : {};
-  if (allowed.namesKinds || allowed.isDefault) return { ...usual, frequency: 'often', servers: supporting };
+  if (allowed.namesKinds || allowed.isDefault) return { ...usual, frequency: 'often', servers };
   // The scenario asked for all kinds, so only skip the ones that can't apply to it.
   if (kind === 'slow-service' || kind === 'lost-workers') return hasCapacity && usual;
-  if (definition.damagesDurable === true && allowed.mostDamaged(servers) === 0) return false;
-  return definition.family === 'disks' ? { servers: writers } : usual;
+  if (definition.damagesDurable === true && allowed.mostDamaged(targets.servers) === 0) return false;
+  return { ...usual, servers };
 }
 
-function isInSwarm(kind: FaultKind, targets: FaultTargets, { allowed, profile }: SwarmScenario): boolean {
-  if (!allowed.isDefault) return allowed.draws(kind);
-  const isForDatagrams = profile.sendsDatagrams && DATAGRAM_FAULTS.includes(kind);
-  const isDrawn = isForDatagrams ? !allowed.excludes(kind) : allowed.draws(kind);
-  return isDrawn && allowed.steering?.isInSwarms(kind, targets) !== false;
-}
-
-/** Whether a fault kind only breaks something that the nodes never use. `writers` are the servers that use a disk. */
-function isFutile(
-  { kind, family, needs }: FaultDefinition,
-  { usesNetwork, sendsDatagrams, opensConnections, readsWallClock }: ActivityProfile,
-  writers: readonly NodeId[],
-): boolean {
-  if (family === 'disks') return writers.length === 0;
-  const usesOnlyUdp = sendsDatagrams && !opensConnections;
-  if (usesOnlyUdp && (needs === 'connections' || kind === 'dual-stack')) return true;
-  if (family === 'links' || family === 'partitions' || needs === 'connections') return !usesNetwork;
-  return WALL_CLOCK_KINDS.includes(kind as FaultKind) && !readsWallClock;
+/** Returns the groups of the user's own servers that can lose as many members as `atMost.lost` allows. */
+function findLosable({ maxLost: count }: FaultPlan, targets: FaultTargets): SwarmCluster['losable'] {
+  const isTarget = (id: NodeId): boolean => targets.servers.includes(id) && targets.ownServers.includes(id);
+  const groups = Object.values(targets.groups).filter((ids) => ids.length > count && ids.every(isTarget));
+  return count > 0 && groups.length > 0 ? { groups, count } : undefined;
 }

@@ -35,17 +35,19 @@ interface Result {
   readonly coverage: Counts;
   /** The entries of `rules.disable`. */
   readonly waivers?: readonly DisabledRule[];
+  readonly untried?: string;
 }
 
 /** Summarizes the nodes, checks and faults, with any caveats. `showsTables` adds a row for each node and check. */
 export function describeTested({ style, width }: Terminal, result: Result, showsTables: boolean): string {
-  const { tested, coverage, waivers = [] } = result;
+  const { tested, coverage, waivers = [], untried } = result;
   const { nodes, checks, unexercised = {} } = tested;
   const nodeCount = Object.values(nodes).flatMap((members) => Object.keys(members)).length;
   const idleChecks = Object.fromEntries(Object.entries(checks).filter(([, count]) => count === 0));
   const checkCount = Object.keys(checks).length - Object.keys(idleChecks).length;
   const counts = `${counted(nodeCount, 'node')}, ${counted(checkCount, 'check')}, ${describeFaults(coverage)}`;
   const notes = [
+    ...(untried === undefined ? [] : [`not tried: ${untried}`]),
     ...(waivers.length === 0 ? [] : [`waived: ${printable(waivers.join(', '))}`]),
     ...describeNames('checks that never ran', '', idleChecks),
     ...describeRecoveries(coverage),

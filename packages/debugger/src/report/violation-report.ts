@@ -58,6 +58,7 @@ export function describeFailure(
     ...(failure.foundIn === undefined ? [] : [labelled('size', describeSize(failure, failure.foundIn), width)]),
     ...clusterLines(failure, width),
     ...labelledLines('disk', story?.disk ?? [], width),
+    ...labelledLines('faults', story?.assumptions ?? [], width),
     ...starvationLines(failure, style, width),
     ...(story === undefined ? [] : ['', ...formatStory(story, style, width)]),
     ...lastEvents(given, events, { style, width, describe: options.describe }),

@@ -117,11 +117,13 @@ export function buildStory(model: RunModel, options: StoryOptions = {}): BuiltSt
     ...silence,
     ...problems.map((text) => ({ eventIndex, atMicros, text })),
   ].sort((a, b) => a.eventIndex - b.eventIndex);
+  const assumptions = foundIn === undefined ? [] : (timeline.scenario.describeAssumptions?.(timeline.plan) ?? []);
   const story: LinkedStory = {
     lines: all.map(toStoryLine),
     nodes: states.filter(({ text }) => text !== ''),
     ...(overlap && { overlap }),
     ...(disk && { disk }),
+    ...(assumptions.length > 0 && { assumptions }),
     ...(focus && { focus: { ...focusOn(model, narration, focus.eventIndex, focus.node), ...focus } }),
     ...(rival && { rival }),
   };

@@ -10,7 +10,10 @@ import { verdictOf, type CampaignResult } from './campaign-result.ts';
 /** Adds the list of untested checks and faults to a result. Merge shards first, since each covers only some. */
 export function withCampaignGaps(scenario: Scenario, result: CampaignResult): CampaignResult {
   const hasRunAll = ['pass', 'inconclusive'].includes(verdictOf(result));
-  return hasRunAll ? { ...result, gaps: findUnmet(scenario, listObligations(scenario, result)).map(gapOf) } : result;
+  if (!hasRunAll) return result;
+  const gaps = findUnmet(scenario, listObligations(scenario, result)).map(gapOf);
+  const untried = scenario.describeUntried?.(result.coverage);
+  return { ...result, gaps, ...(untried !== undefined && { untried }) };
 }
 
 function listObligations(scenario: Scenario, result: CampaignResult): Obligation[] {

@@ -37,6 +37,8 @@ export interface CampaignResult extends RunTotals {
   readonly verifiedSeeds: number;
   /** The parts of the scenario that went untested. If a seed failed, only gaps from the fault-free run are listed. */
   readonly gaps: readonly Gap[];
+  /** The common faults that no seed tried, and why, in plain words. Only set if all seeds ran without a failure. */
+  readonly untried?: string;
   readonly wallMillis: number;
 }
 

@@ -45,7 +45,7 @@ const story = fields(
     lines: listOf(fields({ eventIndex: count, atMicros: count, text }, { isMarked: anything })),
     nodes: listOf(fields({ name: text, text })),
   },
-  { overlap: listOf(text), disk: listOf(text), focus, rival: focus },
+  { overlap: listOf(text), disk: listOf(text), assumptions: listOf(text), focus, rival: focus },
 );
 
 const nodeNumbers = listOf(count);

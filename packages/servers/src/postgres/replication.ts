@@ -1,13 +1,8 @@
 /** Runs a PostgreSQL primary with hot standbys. All nodes start from the same data, so no base backup is needed. */
 import { digestOf } from '@barksim/processes';
-import {
-  isLostMember,
-  type DeviceHost,
-  type IdVariant,
-  type ReplicatedProgram,
-  type Tables,
-} from '@barksim/services/internal';
+import { type DeviceHost, type IdVariant, type ReplicatedProgram, type Tables } from '@barksim/services/internal';
 import { SECOND, type Micros } from '@barksim/sim-core';
+import { isLostMember } from '@barksim/sim-core/internal';
 import type { NodeLaunch, ServerPlace, ServerSetup } from '../supervised/launch.ts';
 import type { Protocol, Session } from '../relay/protocol.ts';
 import { findRelay } from '../relay/real-server.ts';

@@ -1,7 +1,8 @@
 import { baseDirectoryOf, findMachine, type ProcessState } from '@barksim/processes';
-import { isLostMember, type DeviceHost, type NodeProcess, type ReplicatedProgram } from '@barksim/services/internal';
+import type { DeviceHost, NodeProcess, ReplicatedProgram } from '@barksim/services/internal';
 import { checkArguments, ContractError, rememberCaller, ScenarioError } from '@barksim/sim-core';
 import * as s from '@barksim/sim-core/schema';
+import { isLostMember } from '@barksim/sim-core/internal';
 import { looksLikeRedisCommand } from '../sessions/query-languages.ts';
 import type { InstallationOptions } from '../supervised/installation.ts';
 import type { ServerPlace, ServerSetup } from '../supervised/launch.ts';

@@ -30,10 +30,11 @@ export function learnTraffic(run: OpenRun, cluster: Cluster, findsIdlePaths: boo
       const isUsed = Object.values(tested.nodes[from] ?? {}).some(({ requests }) => to in requests);
       return isUsed || idleTimesOn([from, to], processes, cluster).length > 0;
     });
-  const zones = Object.keys(cluster.roster.groups).map((group) => [
-    group,
-    statusesOf(group).flatMap(({ timeZones }) => timeZones),
-  ]);
+  const zones = Object.entries(cluster.roster.groups).map(([group, ids]) => {
+    // A Linux program reads its clocks without a system call, so we assume that it does.
+    const isBlackBox = ids.some((id) => cluster.nodeKinds[id]!.isBlackBox === true);
+    return [group, isBlackBox ? ['UTC'] : statusesOf(group).flatMap(({ timeZones }) => timeZones)];
+  });
   const idlePaths = findsIdlePaths ? findIdlePaths(run, withoutReadyMade(paths, cluster), cluster) : [];
   return { paths, idlePaths, timeZones: Object.fromEntries(zones) };
 }

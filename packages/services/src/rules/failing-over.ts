@@ -1,6 +1,6 @@
 /** Adjusts deadlines and reports for runs in which a replicated server permanently loses a member. */
 import { SECOND, type Deadline, type Micros, type NodeId, type WorldView } from '@barksim/sim-core';
-import { isLostMember } from '../faults/kinds/lost-member.ts';
+import { isLostMember } from '@barksim/sim-core/internal';
 import { listWatched, type WatchedProcess } from '../watch/watched-process.ts';
 
 /**

@@ -1,18 +1,18 @@
 /**
- * A node's wall clock and monotonic clock. Both can drift, freeze and jitter. The wall clock can also be offset,
- * stepped and slewed. Timers follow the monotonic clock's rate, but not its jitter.
+ * A node's wall clock and monotonic clock. Both can drift, freeze and jitter. The wall clock can also be offset and
+ * stepped, and the monotonic clock can start over at a reboot. Timers follow the monotonic clock's rate, but not its
+ * jitter.
  *
  * The model leaves out:
  *
- * - Time servers. Clocks are never corrected automatically, but faults simulate steps, slews and leap seconds.
+ * - Time servers. Clocks are never corrected automatically, but faults simulate steps and slews.
  * - Clock differences between CPUs, because a node runs one handler at a time.
  * - Time spent in a handler, which would depend on the real machine. The clocks stand still during a handler, and only
  *   pauses, slow nodes and busy workers make a timer late.
- * - Resetting the monotonic clock on reboot. The node contract guarantees that it keeps running across restarts.
  * - Dates and time zones, which are up to the program. Without an offset, the wall clock starts at 0.
  *
  * When a clock fault starts or ends, `restore` removes all faults, the `add...` methods apply the active ones, and
- * `settle` makes the change effective. Time gained or lost by drift remains. Steps and slews are undone.
+ * `settle` makes the change effective. Time gained or lost by drift remains. Steps are undone.
  */
 import { asSmallInteger } from '../values/small-integer.ts';
 import type { Micros } from '../values/time.ts';
@@ -33,21 +33,16 @@ const NEVER: Micros = 4_503_599_627_370_496;
 /** Which of a node's clocks a fault affects. */
 export type ClockChoice = 'both' | 'wall' | 'monotonic';
 
-/** A gradual wall-clock correction. */
-interface Slew {
-  readonly fromMicros: Micros;
-  readonly totalMicros: Micros;
-  readonly ratePpm: number;
-}
-
 export class SimClock {
+  /** Whether a `clock-reset` fault is active. */
+  resetsAtBoot = false;
   readonly #ownDriftPpm: number;
   readonly #ownWallOffset: Micros;
   readonly #monotonic: PiecewiseClock;
   readonly #wall: PiecewiseClock;
   #monotonicJitter = NO_JITTER;
   #wallJitter = NO_JITTER;
-  /** Keeps monotonic readings continuous when jitter starts or ends. */
+  /** Added to monotonic readings. Keeps them continuous when jitter starts or ends, and restarts them at a reset. */
   #monotonicShift: Micros = 0;
   /** The node's 32-bit random key for jitter, or 0 until the first jitter fault. */
   #jitterKey = 0;
@@ -58,7 +53,6 @@ export class SimClock {
   #monotonicStops = 0;
   #wallStops = 0;
   #wallStep: Micros = 0;
-  #slews: Slew[] = [];
   #wantedJitter = NO_JITTER;
 
   /** Whether the monotonic clock runs at the rate of virtual time, without jitter. This common case has a fast path. */
@@ -96,20 +90,13 @@ export class SimClock {
 
   wall(now: Micros): Micros {
     const reading = this.#wall.read(now) + this.wallOffsetMicros;
-    const slewed = this.#slews.length === 0 ? 0 : this.#slewed(now);
-    return asSmallInteger(reading + slewed + jitterAt(this.#wallJitter, reading, ~this.#jitterKey, false));
+    return asSmallInteger(reading + jitterAt(this.#wallJitter, reading, ~this.#jitterKey, false));
   }
 
-  #slewed(now: Micros): Micros {
-    let sum = 0;
-    for (const { fromMicros, totalMicros, ratePpm } of this.#slews) {
-      const size = Math.abs(totalMicros);
-      // Skip the multiplication once the slew is complete, because the product could exceed 2^53.
-      const elapsed = now - fromMicros;
-      const done = elapsed >= Math.ceil((size * PPM) / ratePpm) ? size : Math.floor((elapsed * ratePpm) / PPM);
-      sum += totalMicros < 0 ? -done : done;
-    }
-    return sum;
+  /** Restarts the monotonic clock at 0. Pending timers aren't affected. */
+  resetMonotonic(now: Micros): void {
+    this.#monotonicShift -= this.monotonic(now);
+    this.#simplify();
   }
 
   // Timers.
@@ -151,7 +138,7 @@ export class SimClock {
     this.#monotonicStops = 0;
     this.#wallStops = 0;
     this.#wallStep = 0;
-    this.#slews = [];
+    this.resetsAtBoot = false;
     this.#wantedJitter = NO_JITTER;
     this.#wallJitter = NO_JITTER;
   }
@@ -168,11 +155,6 @@ export class SimClock {
 
   addWallStep(micros: Micros): void {
     this.#wallStep += micros;
-  }
-
-  /** Shifts the wall clock by `totalMicros`, which may be negative, at `ratePpm` starting at `fromMicros`. */
-  addWallSlew(fromMicros: Micros, totalMicros: Micros, ratePpm: number): void {
-    this.#slews.push({ fromMicros, totalMicros, ratePpm });
   }
 
   /** Adds jitter to the chosen clocks. `key` supplies 32 random bits and is called once per node. */

@@ -99,7 +99,10 @@ export interface Host<Message extends Typed = Typed, Timer extends Typed = Typed
 export interface NodeClock {
   /** Returns the time of day, which may differ between nodes and may jump forward or backward. */
   wall(): Micros;
-  /** Returns a time that never decreases, even across restarts. Readings from different nodes are not comparable. */
+  /**
+   * Returns a time that never decreases while the machine is up. Readings from different nodes are not comparable.
+   * barksim's own host also keeps it running across reboots, but Linux doesn't, so a `clock-reset` fault restarts it.
+   */
   monotonic(): Micros;
 }
 

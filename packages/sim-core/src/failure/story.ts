@@ -10,6 +10,8 @@ export interface Story {
   readonly overlap?: readonly string[];
   /** The rules of the disk contract that allow what happened to a program's files, and where to learn more. */
   readonly disk?: readonly string[];
+  /** For a shrunk run, the assumptions that its faults break, each with the option that declares it. */
+  readonly assumptions?: readonly string[];
   /** The event to look at first. The report highlights it, and the viewer, debugger and editor open at it. */
   readonly focus?: Focus;
   /** If two requests raced, the earlier of their two reads. `focus` is the later one. */

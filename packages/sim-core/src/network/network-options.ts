@@ -19,7 +19,7 @@ export interface LinkOptions {
   readonly reorderPpm: number;
   /** Maximum extra delay of a reordered message. */
   readonly reorderWindowMicros: Micros;
-  /** Keeps messages in order, as a TCP connection does. Reordering then has no effect. */
+  /** Keeps messages in order, so reordering has no effect. Messages can still be lost or duplicated. */
   readonly fifo: boolean;
   /** Loss that occurs in bursts, in addition to `lossPpm`. */
   readonly burstLoss?: BurstLoss;

@@ -198,6 +198,10 @@ export interface Scenario extends FindingPolicy {
   readonly expectedCoverage: readonly string[];
   /** The faults that a campaign must exercise in order to pass. Default: none. */
   readonly declaredFaults?: DeclaredFaults;
+  /** Lists the common faults that had no effect according to a campaign's coverage, and says why. */
+  describeUntried?(coverage: Readonly<Record<string, number>>): string | undefined;
+  /** Describes the assumptions that would rule out a plan's faults, and how to declare them. */
+  describeAssumptions?(plan: Plan): readonly string[];
   /** Returns the file and line where the scenario is defined, such as `shop.sim.ts:3`. */
   readonly locate?: () => string | undefined;
   /** Whether nodes are meant to record operations in the history. */

@@ -74,8 +74,8 @@ export interface FocusOptions extends FaultTargets, TargetingOptions, Pick<Swarm
   readonly definitions: readonly DrawableKind[];
   /** Whether the scenario's random faults may include this kind. */
   readonly draws: (kind: FaultKind) => boolean;
-  /** Whether the scenario lets a wall clock lose time gradually. */
-  readonly slewsClocks: boolean;
+  /** Whether the scenario declares a bound on clock skew or drift, which some situations would exceed. */
+  readonly limitsClocks: boolean;
 }
 
 /** The situation to set up, and how many earlier runs set up the same one. The count picks the service to disrupt. */
@@ -103,8 +103,8 @@ const GENERATORS: Record<Focus, DrawFocus> = {
 /** Returns the faults that set up one entry in `FOCUSES`, or none if it isn't possible in this scenario. */
 export function drawFocusedRun(random: RandomStream, run: FocusedRun, options: FocusOptions): Fault[] {
   const faults = GENERATORS[run.item](random, options, run);
-  // Kills and slews were already checked against `stops` and `slewsClocks`.
-  if (!faults.every(({ kind }) => kind === 'kill' || kind === 'clock-slew' || options.draws(kind))) return [];
+  // Kills were already checked against `stops`.
+  if (!faults.every(({ kind }) => kind === 'kill' || options.draws(kind))) return [];
   const hasOutage = faults.some(({ kind }) => kind === 'refused-connections');
   return hasOutage ? [...drawDualStack(random, options, run), ...faults] : faults;
 }
@@ -155,12 +155,12 @@ export function stallsMicrosFor({ dueMicros, affordableMicros }: LongTimers): Mi
 
 /** Stalls the processes that read the date, and slows their wall clocks slightly so that timers seem to fire early. */
 function drawTargetedStalls(random: RandomStream, options: FocusOptions): Fault[] {
-  const { dateReaders = [], stopsKnownNodes, slewsClocks, endMicros } = options;
+  const { dateReaders = [], stopsKnownNodes, limitsClocks, draws, endMicros } = options;
   if (dateReaders.length === 0) return [];
   const where = { nodes: stopsKnownNodes ? [random.pick(dateReaders)] : dateReaders, at: 0, until: endMicros };
   const stalls: Fault = { kind: 'stalls', ...where, stallMicros: 2 * SECOND };
-  const slewMicros = -Math.min(Math.ceil((endMicros * SLEW_PPM) / 1_000_000), SECOND);
-  return slewsClocks ? [stalls, { kind: 'clock-slew', ...where, slewMicros, ratePpm: SLEW_PPM }] : [stalls];
+  const slew: Fault = { kind: 'clock-drift', ...where, driftPpm: -SLEW_PPM, clock: 'wall' };
+  return draws('clock-drift') && !limitsClocks ? [stalls, slew] : [stalls];
 }
 
 /** Kills one connection to each dependency. Connections from stubs are spared, because stubs aren't under test. */
@@ -195,12 +195,12 @@ function drawAbortedUploads(random: RandomStream, options: FocusOptions): CallFa
  * simulate.
  */
 function drawClocksBack(random: RandomStream, options: FocusOptions): Fault[] {
-  const { servers, dateReaders = [], longTimers, endMicros } = options;
-  if (dateReaders.length === 0) return [];
+  const { servers, dateReaders = [], limitsClocks, longTimers, endMicros } = options;
+  if (dateReaders.length === 0 || limitsClocks) return [];
   const longestMicros = Math.min(HOUR, longTimers?.affordableMicros ?? endMicros / 3);
   const unitMicros = longestMicros >= MINUTE ? MINUTE : MILLISECOND;
   const stepMicros = -Math.floor(longestMicros / unitMicros) * unitMicros;
-  return [{ kind: 'clock-correction', nodes: servers, stepMicros, at: drawEarlyTime(random, options) }];
+  return [{ kind: 'clock-step', nodes: servers, stepMicros, at: drawEarlyTime(random, options) }];
 }
 
 function drawOutage(

@@ -1,16 +1,20 @@
 /** Generators for clock faults. */
-import { formatDuration, MILLISECOND, MINUTE, SECOND, type Micros } from '@barksim/sim-core';
-import { drawNodes, hasFeature, type FaultDrawing } from './drawing.ts';
+import { formatDuration, MILLISECOND, SECOND, type Micros, type RandomStream } from '@barksim/sim-core';
+import { drawNodes, type FaultDrawing } from './drawing.ts';
 import type { Generators } from './generator.ts';
 
-const LONGEST_STEP: Micros = 30 * SECOND;
+const MAX_DRIFT_PPM = 450_000;
+export const MAX_STEP_MICROS: Micros = 30 * SECOND;
 
 export const CLOCKS: Generators = {
   'clock-drift': {
     frequency: 'often',
     drawFields(drawing) {
-      const bound = drawing.random.pick([20_000, 450_000]);
-      return { nodes: drawNodes(drawing), driftPpm: drawing.random.int(-bound, bound) };
+      const { random, cluster } = drawing;
+      const driftPpm = drawUpTo(random, cluster.maxDriftPpm ?? MAX_DRIFT_PPM);
+      // Drift takes time to add up.
+      const until = random.chance(500_000) ? cluster.endMicros : drawing.until;
+      return { nodes: drawNodes(drawing), driftPpm, until };
     },
   },
   'clock-freeze': { drawFields: (drawing) => ({ nodes: drawNodes(drawing), clock: drawClock(drawing) }) },
@@ -26,35 +30,20 @@ export const CLOCKS: Generators = {
   },
   'clock-step': {
     frequency: 'often',
-    drawFields(drawing) {
-      const nodes = drawNodes(drawing);
-      const isHour = hasFeature(drawing.cluster, 'long-timeouts') && drawing.random.chance(300_000);
-      const stepMicros = isHour ? -60 * MINUTE : drawing.random.int(-30 * SECOND, 30 * SECOND);
-      return { nodes, stepMicros };
+    draw(drawing) {
+      const { random, cluster, at, until } = drawing;
+      const stepMicros = drawUpTo(random, cluster.maxStepMicros ?? MAX_STEP_MICROS);
+      // The clock is wrong from the start, is set once, or is wrong for a while.
+      const window = random.pick([{ at: 0 }, { at }, { at }, { at, until }, { at, until }]);
+      return [{ kind: 'clock-step', nodes: drawNodes(drawing), stepMicros, ...window }];
     },
   },
-  'clock-correction': {
+  'clock-reset': {
     frequency: 'often',
+    isOptional: true,
     isDrawnOnce: true,
-    draw({ random, cluster: { servers, dateReaders = servers, endMicros }, at }) {
-      if (dateReaders.length === 0) return [];
-      // A backward step delays stored deadlines even in a correct program, so it must be short enough to wait out.
-      const longestMillis = Math.ceil(Math.min(LONGEST_STEP, endMicros / 3) / MILLISECOND);
-      // Prefer the largest step, because it exposes most of the bugs that a smaller one would.
-      const millis = random.chance(600_000) ? longestMillis : random.int(Math.ceil(longestMillis / 10), longestMillis);
-      const stepMicros = random.pick([-1, 1]) * millis * MILLISECOND;
-      return [{ kind: 'clock-correction', nodes: [random.pick(dateReaders)], stepMicros, at }];
-    },
-  },
-  'clock-slew': {
-    drawFields: (drawing) => ({ nodes: drawNodes(drawing), slewMicros: drawing.random.int(-SECOND, SECOND) }),
-  },
-  'leap-second': {
-    drawFields(drawing) {
-      const style = drawing.random.pick(['repeated', 'smeared'] as const);
-      const second = drawing.random.pick(['inserted', 'inserted', 'deleted'] as const);
-      return { nodes: drawNodes(drawing), style, second };
-    },
+    // The fault has no end, because a node may reboot at the very moment when the other faults end.
+    draw: ({ cluster }) => [{ kind: 'clock-reset', nodes: cluster.servers, at: 0 }],
   },
   'start-date': {
     frequency: 'often',
@@ -69,6 +58,12 @@ export const CLOCKS: Generators = {
     },
   },
 };
+
+/** Draws a positive or negative size. Prefers the bound, because it exposes most bugs that a smaller size would. */
+function drawUpTo(random: RandomStream, bound: number): number {
+  const size = random.chance(600_000) ? bound : random.int(Math.ceil(bound / 50), bound);
+  return random.chance(500_000) ? size : 0 - size;
+}
 
 function drawClock({ random, cluster }: FaultDrawing): 'both' | 'wall' | 'monotonic' {
   const clock = random.pick(['both', 'both', 'wall', 'monotonic'] as const);

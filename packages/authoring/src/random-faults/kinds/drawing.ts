@@ -26,6 +26,12 @@ export interface SwarmCluster {
   readonly endMicros: Micros;
   /** Whether leases rely on monotonic clocks. `clock-freeze` and `clock-jitter` then affect wall clocks only. */
   readonly trustsMonotonicClocks: boolean;
+  /** The size of the largest `clock-drift` fault, in parts per million. Default: 450,000. */
+  readonly maxDriftPpm?: number;
+  /** The size of the largest `clock-step` fault. Default: 30 seconds. */
+  readonly maxStepMicros?: Micros;
+  /** A `lost-member` fault removes `count` nodes from one of these groups. Default: no node is lost. */
+  readonly losable?: { readonly groups: readonly (readonly NodeId[])[]; readonly count: number } | undefined;
   /** The kind of each node, by id. Default: state machines. */
   readonly nodeKinds?: readonly NodeKind[];
   /** The program versions that a `restart-as` fault can switch a node to. Required if that fault is enabled. */
@@ -40,7 +46,7 @@ export interface SwarmCluster {
    * idle for minutes in a fault-free run. Default: idle connections from the first server to all servers.
    */
   readonly paths?: readonly { readonly node: NodeId; readonly peers: readonly NodeId[]; readonly staysIdle: boolean }[];
-  /** The nodes that `clock-correction` and `stalls` faults may target. Default: the servers. */
+  /** The processes that read the date, which `stalls` faults may target. Default: the servers. */
   readonly dateReaders?: readonly NodeId[];
   /**
    * Calendar boundaries, such as midnight. A `start-date` fault starts the run shortly before one of them. Default:

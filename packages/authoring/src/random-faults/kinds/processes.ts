@@ -1,5 +1,5 @@
 /** Generators for faults that stop a node or slow it down. */
-import { MILLISECOND, USUAL_GRACE, type NodeId, type Target } from '@barksim/sim-core';
+import { MILLISECOND, shuffled, USUAL_GRACE, type NodeId, type Target } from '@barksim/sim-core';
 import { drawNode, drawNodes, drawServerId, type FaultDrawing } from './drawing.ts';
 import type { Generators } from './generator.ts';
 
@@ -69,6 +69,16 @@ export const PROCESSES: Generators = {
           until: endMicros,
         },
       ];
+    },
+  },
+  'lost-member': {
+    frequency: 'often',
+    isOptional: true,
+    isDrawnOnce: true,
+    draw({ random, cluster: { losable }, at }) {
+      if (losable === undefined) return [];
+      const nodes = shuffled(random, random.pick(losable.groups)).slice(0, losable.count);
+      return [{ kind: 'lost-member', nodes, at }];
     },
   },
   pause: { frequency: 'often', drawFields: (drawing) => ({ nodes: drawNodes(drawing) }) },

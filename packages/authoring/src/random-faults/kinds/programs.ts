@@ -26,7 +26,6 @@ declare global {
       'no-keep-alive': LastingFault<'no-keep-alive', { isSilent?: boolean }>;
       'slow-reader': LastingFault<'slow-reader', { delayMicros: Micros }>;
       'dual-stack': LastingFault<'dual-stack'>;
-      'lost-member': MomentaryFault<'lost-member'>;
       'stalled-threads': LastingFault<'stalled-threads', { ppm: number; maxMicros: Micros }>;
       'batched-inputs': LastingFault<'batched-inputs', { maxMicros: Micros }>;
     }
@@ -100,10 +99,6 @@ export const PROGRAMS: Generators = {
     frequency: 'often',
     isDrawnOnce: true,
     drawFields: everywhere,
-  },
-  'lost-member': {
-    // A swarm could remove too many members, so only failover runs use this kind.
-    draw: () => [],
   },
   'stalled-threads': {
     isDrawnOnce: true,

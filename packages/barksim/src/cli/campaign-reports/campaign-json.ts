@@ -45,6 +45,7 @@ export const jsonReporter: CampaignReporter = {
       eventsPerSecond: Math.round((1_000 * events) / Math.max(wallMillis, 1)),
       tested: result.tested,
       gaps: result.gaps,
+      untried: result.untried ?? null,
       coverage: result.coverage,
       codeCoverage,
       faults: result.faults,

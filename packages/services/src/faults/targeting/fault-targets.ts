@@ -3,14 +3,7 @@ import type { Cluster, Dependency, FaultPlan, FaultTargets, MemberGroup } from '
 import type { FaultKind, NodeId } from '@barksim/sim-core';
 import { findBlackBoxClusters } from '../../profile/election-timeout.ts';
 import type { ServiceProfile } from '../../profile/learn-profile.ts';
-import {
-  findReplicated,
-  groupsWith,
-  ownGroupsOf,
-  withoutReadyMade,
-  type GroupPath,
-  type Traffic,
-} from '../../profile/traffic.ts';
+import { findReplicated, groupsWith, withoutReadyMade, type GroupPath, type Traffic } from '../../profile/traffic.ts';
 import { TEST_NODE } from '../../workload/planned-steps.ts';
 
 /** A replicated server whose nodes can fail over to each other. */
@@ -23,7 +16,7 @@ const OBSERVED_KINDS: readonly FaultKind[] = [
   'deploy',
   'idle-drop',
   'refused-connections',
-  'clock-correction',
+  'clock-step',
   'start-date',
   'stalls',
   'dead-connection',
@@ -79,8 +72,8 @@ export function findPeers({ on }: FaultPlan, contacts: readonly GroupPath[], clu
 
 /** Finds fault targets in the profiled traffic. It tracks groups, not nodes, because group sizes can vary by run. */
 export function findTrafficTargets(faults: FaultPlan, traffic: Traffic, cluster: Cluster): Partial<FaultTargets> {
-  // Users don't redeploy a ready-made server such as Redis, and they trust its clock.
-  const own = faults.on ?? ownGroupsOf(cluster);
+  // Users don't redeploy an off-the-shelf server such as Redis, and they trust its clock.
+  const own = faults.on ?? (cluster.serverGroups ?? []).filter((group) => !cluster.offTheShelfGroups.includes(group));
   const readers = own.filter((group) => traffic.timeZones[group]?.[0] !== undefined);
   return {
     deployed: cluster.deployedGroups(own),

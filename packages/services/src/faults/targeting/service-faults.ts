@@ -18,7 +18,6 @@ import { profileOf, type ServiceProfile } from '../../profile/learn-profile.ts';
 import type { FaultNeeds } from '../../workload/draw-workload.ts';
 import { TEST_NODE } from '../../workload/planned-steps.ts';
 import { PROXY_ANSWERS } from '../effects/connection-proxy.ts';
-import { PROCESS_FAULTS } from '../kinds/processes.ts';
 import {
   findDateTargets,
   findFailoverTargets,
@@ -29,14 +28,9 @@ import {
 } from './fault-targets.ts';
 
 /** Fault kinds left out of the default random mix. Only runs that test one situation, such as a failover, use them. */
-const FOCUSED_KINDS: readonly FaultKind[] = [
-  'refused-connections',
-  'dead-connection',
-  'slow-thread-pool',
-  'lost-member',
-];
+const FOCUSED_KINDS: readonly FaultKind[] = ['refused-connections', 'dead-connection', 'slow-thread-pool'];
 /** Fault kinds to skip if all servers are Linux programs, because they would only affect the test's own client. */
-const CLIENT_KINDS: readonly string[] = ['start-date', 'idle-drop', ...PROCESS_FAULTS.map(({ kind }) => kind)];
+const CLIENT_KINDS: readonly FaultKind[] = ['idle-drop', 'stalls', 'no-keep-alive', 'dual-stack'];
 
 /** The minimum length of the fault period for a cluster of Linux programs, in election timeouts. */
 const MIN_TIMEOUTS = 10;

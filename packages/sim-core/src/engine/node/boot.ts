@@ -18,6 +18,10 @@ export function format({ program, disk, id, options }: SimNode, world: World): v
 /** Boots a node, for the first time or after an outage. Throws ContractError if `start` returns a promise. */
 export function boot(node: SimNode, world: World): void {
   node.bootCount += 1;
+  if (!node.hasPower && node.clock.resetsAtBoot) {
+    node.clock.resetMonotonic(world.nowMicros);
+    world.results.tally.sometimes('effect/clock-reset');
+  }
   node.hasPower = true;
   world.tracer?.within('boot', { node: node.name });
   world.aliasDetector?.sealOptions(node);

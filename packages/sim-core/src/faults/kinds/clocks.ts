@@ -1,9 +1,9 @@
 /** Clock faults. Each node has a wall clock and a monotonic clock, and a fault can affect either or both. */
 import type { ClockChoice } from '../../clock/sim-clock.ts';
 import { NODES_FIELD, type FaultField, type FaultWindow } from '../../values/fault-data.ts';
-import { formatDuration, SECOND, type Micros } from '../../values/time.ts';
+import { formatDuration, type Micros } from '../../values/time.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
-import { choice, type NodesFault } from '../fault-fields.ts';
+import type { NodesFault } from '../fault-fields.ts';
 
 export interface WithClock {
   /** The clocks that the fault affects. Default: both. */
@@ -29,7 +29,7 @@ const clockDrift: FaultDefinition<ClockDriftFault> = {
   kind: 'clock-drift',
   family: 'clocks',
   summary: 'clocks run fast or slow, which also affects pending timers',
-  source: 'Jepsen: clock-skew nemesis; quartz drifts by up to 200 parts per million (Spanner, OSDI 2012)',
+  source: 'chrony.conf(5): `maxslewrate` is 83,333 ppm; quartz drifts by up to 200 ppm (Spanner, OSDI 2012)',
   fields: [
     NODES_FIELD,
     {
@@ -120,8 +120,8 @@ const CENTURY: Micros = 3_155_760_000_000_000;
 const clockStep: FaultDefinition<ClockStepFault> = {
   kind: 'clock-step',
   family: 'clocks',
-  summary: 'wall clocks jump, then jump back when the fault ends',
-  source: 'Jepsen: clock bumps; time servers that correct a clock in a single step',
+  summary: 'wall clocks jump forward or back; if the fault ends, they return to the right time',
+  source: 'ntpd steps a clock that is off by more than 128 ms (RFC 5905, section 11.3); leap seconds',
   fields: [
     NODES_FIELD,
     {
@@ -134,109 +134,29 @@ const clockStep: FaultDefinition<ClockStepFault> = {
     },
   ],
   takesEffectImmediately: true,
+  inWords({ nodes, stepMicros }, namesOf) {
+    const direction = stepMicros < 0 ? 'back' : 'forward';
+    return `the wall clock on ${namesOf(nodes)} is set ${direction} by ${formatDuration(Math.abs(stepMicros))}`;
+  },
   applyToClock(fault, clock) {
     clock.addWallStep(fault.stepMicros);
   },
 };
 
-/** Makes wall clocks jump. Unlike `clock-step`, it's generated without an end time, so the clocks don't jump back. */
-export interface ClockCorrectionFault extends NodesFault {
-  readonly kind: 'clock-correction';
-  readonly stepMicros: Micros;
+/** Restarts the monotonic clock whenever a node boots after a power loss, as Linux does with `CLOCK_MONOTONIC`. */
+export interface ClockResetFault extends NodesFault {
+  readonly kind: 'clock-reset';
 }
 
-const clockCorrection: FaultDefinition<ClockCorrectionFault> = {
-  kind: 'clock-correction',
+const clockReset: FaultDefinition<ClockResetFault> = {
+  kind: 'clock-reset',
   family: 'clocks',
-  summary: 'wall clocks jump forward or back, and keep the new time',
-  source: 'ntpd steps a clock that is off by more than 128 ms (RFC 5905, section 11.3)',
-  fields: clockStep.fields,
-  needs: 'dates',
-  takesEffectImmediately: true,
-  inWords({ nodes, stepMicros }, namesOf) {
-    const direction = stepMicros < 0 ? 'back' : 'forward';
-    return `the wall clock on ${namesOf(nodes)} is set ${direction} by ${formatDuration(Math.abs(stepMicros))}`;
-  },
-  applyToClock: (fault, clock) => clock.addWallStep(fault.stepMicros),
-};
-
-/** Adjusts wall clocks gradually, as time daemons do to avoid a jump. The clocks jump back when the fault ends. */
-export interface ClockSlewFault extends NodesFault {
-  readonly kind: 'clock-slew';
-  readonly slewMicros: Micros;
-  /** How fast the clock is adjusted, in parts per million. Default: 500. */
-  readonly ratePpm?: number;
-}
-
-/** The maximum slew rate of adjtime and ntpd. */
-const DEFAULT_RATE_PPM = 500;
-
-const clockSlew: FaultDefinition<ClockSlewFault> = {
-  kind: 'clock-slew',
-  family: 'clocks',
-  summary: 'wall clocks gradually gain or lose a set amount of time',
-  source: 'ntpd, adjtime(3): 500 parts per million; chronyd: up to 100,000 (maxslewrate)',
-  fields: [
-    NODES_FIELD,
-    {
-      name: 'slewMicros',
-      type: 'signed-micros',
-      min: -3_600_000_000,
-      max: 3_600_000_000,
-      description: 'total time that the wall clocks gain',
-      details: 'negative: they lose time',
-    },
-    { name: 'ratePpm', type: 'ppm', min: 1, max: 500_000, default: DEFAULT_RATE_PPM, description: 'slew rate' },
-  ],
-  takesEffectImmediately: true,
-  inWords({ nodes, slewMicros }, namesOf) {
-    const isSlow = slewMicros < 0;
-    const change = `gradually ${isSlow ? 'loses' : 'gains'} up to ${formatDuration(Math.abs(slewMicros))}`;
-    return `the wall clock on ${namesOf(nodes)} ${change}, so timers appear to fire ${isSlow ? 'early' : 'late'}`;
-  },
-  applyToClock(fault, clock) {
-    clock.addWallSlew(fault.at, fault.slewMicros, fault.ratePpm ?? DEFAULT_RATE_PPM);
-  },
-};
-
-/** Inserts or deletes a leap second. The change is undone when the fault ends. */
-export interface LeapSecondFault extends NodesFault {
-  readonly kind: 'leap-second';
-  /** Whether the clock jumps by a second or is adjusted gradually. Default: repeated. */
-  readonly style?: 'repeated' | 'smeared';
-  /** Whether the leap second is inserted or deleted. Default: inserted. */
-  readonly second?: 'inserted' | 'deleted';
-  /** The rate at which a smeared leap second is applied, in parts per million. Default: 12. */
-  readonly smearPpm?: number;
-}
-
-/** Google smears a leap second over 24 hours, which works out to 11.6 parts per million. */
-const DEFAULT_SMEAR_PPM = 12;
-
-const leapSecond: FaultDefinition<LeapSecondFault> = {
-  kind: 'leap-second',
-  family: 'clocks',
-  summary: 'wall clocks repeat or skip a second, either in one step or smeared over time',
-  source: "leap seconds in June 2012 (Linux timers) and January 2017 (Cloudflare DNS); Google's leap smear",
-  fields: [
-    NODES_FIELD,
-    choice('style', ['repeated', 'smeared'], 'repeated', 'whether the clocks change in one step or gradually'),
-    choice('second', ['inserted', 'deleted'], 'inserted', 'whether the clocks repeat a second or skip it'),
-    {
-      name: 'smearPpm',
-      type: 'ppm',
-      min: 1,
-      max: 500_000,
-      default: DEFAULT_SMEAR_PPM,
-      description: 'how much slower smeared clocks run',
-      details: 'faster for a deleted second',
-    },
-  ],
-  takesEffectImmediately: true,
-  applyToClock(fault, clock) {
-    const micros = fault.second === 'deleted' ? SECOND : -SECOND;
-    if (fault.style === 'smeared') clock.addWallSlew(fault.at, micros, fault.smearPpm ?? DEFAULT_SMEAR_PPM);
-    else clock.addWallStep(micros);
+  summary: 'monotonic clocks start over when their machines reboot after a power loss',
+  source: 'clock_gettime(2): on Linux, `CLOCK_MONOTONIC` counts from the last boot',
+  fields: [NODES_FIELD],
+  inWords: ({ nodes }, namesOf) => `the monotonic clock on ${namesOf(nodes)} will start over at each reboot`,
+  applyToClock(_fault, clock) {
+    clock.resetsAtBoot = true;
   },
 };
 
@@ -276,13 +196,4 @@ const startDate: FaultDefinition<StartDateFault> = {
   begin: (_fault, _nodes, world) => world.results.tally.sometimes('effect/start-date'),
 };
 
-export const CLOCK_KINDS = [
-  clockDrift,
-  clockFreeze,
-  clockJitter,
-  clockStep,
-  clockCorrection,
-  clockSlew,
-  leapSecond,
-  startDate,
-];
+export const CLOCK_KINDS = [clockDrift, clockFreeze, clockJitter, clockStep, clockReset, startDate];

@@ -8,6 +8,7 @@ import { DISK_CONTENT_KINDS } from './disk-contents.ts';
 import { DISK_OPERATION_KINDS } from './disk-operations.ts';
 import { LINK_KINDS } from './links.ts';
 import { LOAD_KINDS } from './load.ts';
+import { lostMember } from './lost-member.ts';
 import { PARTITION_KINDS } from './partitions.ts';
 import { STALL_KINDS } from './stalls.ts';
 
@@ -22,5 +23,6 @@ export const BUILT_IN_KINDS = [
   ...DISK_CONTENT_KINDS,
   ...LOAD_KINDS,
   deploy,
+  lostMember,
   callFault,
 ];

@@ -1,0 +1,63 @@
+/** Tells the user which faults a campaign didn't try, and which assumptions a failure breaks. */
+import { FAULT_DEFINITIONS, MILLISECOND, type Counts, type Fault, type FaultKind } from '@barksim/sim-core';
+import { DEFAULT_FAULTS, type DefaultFault } from './default-faults.ts';
+import type { FaultPlan } from './fault-plan.ts';
+import { explainFutility, isMeaningful, type ProfiledScenario } from './fault-uses.ts';
+
+/** A `call-fault` can stop a node in these ways too. */
+const CALL_ACTIONS: readonly FaultKind[] = ['crash', 'kill', 'pause'];
+/** The bounds that reports suggest: a generous one for NTP, and the one that Spanner assumes for quartz. */
+const SUGGESTED = { skewMillis: 250, driftPpm: 200 };
+
+/** `profiled` is undefined if the scenario hasn't had a profiling run. */
+export function describeUntried(
+  allowed: FaultPlan,
+  nodes: Parameters<typeof isMeaningful>[1],
+  profiled: ProfiledScenario | undefined,
+  coverage: Counts,
+): string | undefined {
+  const wasTried = (kind: string): boolean => `effect/${kind}` in coverage;
+  const wordsByReason = new Map<string, string[]>();
+  const add = (reason: string, words: string) =>
+    wordsByReason.set(reason, [...(wordsByReason.get(reason) ?? []), words]);
+  for (const { kind, words } of DEFAULT_FAULTS) {
+    const mayHaveHitCall = CALL_ACTIONS.includes(kind) && allowed.draws(kind) && wasTried('call-fault');
+    if (words === undefined || wasTried(kind) || mayHaveHitCall || !isMeaningful(kind, nodes)) continue;
+    add(explainUntried(kind, allowed, profiled), words);
+  }
+  const hasBrokenDisk = FAULT_DEFINITIONS.some(({ kind, damagesDurable }) => damagesDurable === true && wasTried(kind));
+  if (!hasBrokenDisk && (profiled?.profile.diskUsers.length ?? 0) > 0) add('opt-in', 'broken disks');
+  const parts = [...wordsByReason].map(([reason, words]) => `${words.join(', ')} (${reason})`);
+  return parts.length === 0 ? undefined : parts.join('; ');
+}
+
+function explainUntried(kind: FaultKind, allowed: FaultPlan, profiled: ProfiledScenario | undefined): string {
+  if (allowed.excludes(kind)) return 'in `faults.except`';
+  if (!allowed.draws(kind)) return 'not in `faults`';
+  return (profiled && explainFutility(kind, profiled)) ?? 'run more seeds';
+}
+
+/** Returns a sentence for each assumption that would rule out one of a shrunk run's faults. */
+export function describeAssumptions(allowed: FaultPlan, faults: readonly Fault[]): string[] {
+  // The user has asked for every fault that the scenario lists.
+  if (allowed.namesKinds || !allowed.isDrawn) return [];
+  const sentences = DEFAULT_FAULTS.flatMap(({ kind, assumption: usual }) => {
+    const needed = faults.filter((fault) => fault.kind === kind);
+    if (usual === undefined || needed.length === 0) return [];
+    const { words, option = `faults: { except: ['${kind}'] }` } = suggestBound(allowed, needed[0]!) ?? usual;
+    return `If your system may assume that ${words}, declare it with ${option}`;
+  });
+  return [...new Set(sentences)];
+}
+
+/** Returns a bound that rules out this fault, unless the scenario has declared its own. */
+function suggestBound({ clockLimits }: FaultPlan, fault: Fault): DefaultFault['assumption'] {
+  const { skewMillis, driftPpm } = SUGGESTED;
+  const isLargeStep = fault.kind === 'clock-step' && Math.abs(fault.stepMicros) > skewMillis * MILLISECOND;
+  if (isLargeStep && clockLimits.skewMicros === undefined)
+    return { words: 'clock skew is bounded', option: `faults: { atMost: { clockSkew: '${skewMillis}ms' } }` };
+  const isFastDrift = fault.kind === 'clock-drift' && Math.abs(fault.driftPpm) > driftPpm;
+  if (isFastDrift && clockLimits.driftPpm === undefined)
+    return { words: 'clock drift is bounded', option: `faults: { atMost: { clockDriftPpm: ${driftPpm} } }` };
+  return undefined;
+}
