@@ -24,6 +24,7 @@ import type { Groups } from './groups.ts';
 import { forRun } from './per-run.ts';
 import type { FaultPlan } from './random-faults/fault-plan.ts';
 import { findUnsupportedTarget, supportsFault } from './random-faults/fault-support.ts';
+import { findLosable } from './random-faults/fault-uses.ts';
 import { hasFeature } from './random-faults/kinds/drawing.ts';
 import type { AddedOptions, RuleOptions, ScenarioOptions } from './scenario-options.ts';
 
@@ -270,7 +271,13 @@ export function checkSupport({ on, namedKinds }: FaultPlan, cluster: Cluster, fa
 }
 
 /** Throws ContractError if a listed fault kind needs a feature that no node has. */
-export function checkNeeds({ definitions, namedKinds }: FaultPlan, cluster: Cluster): void {
+export function checkNeeds(faults: FaultPlan, cluster: Cluster): void {
+  const { definitions, namedKinds, maxLost, on } = faults;
+  if (maxLost > 0 && findLosable(faults, cluster.faultTargets(on)) === undefined)
+    throw new ContractError(
+      `\`faults.atMost.lost\` is ${maxLost}, but no group of your own servers has more than ${maxLost}: ` +
+        'add nodes, or remove the option',
+    );
   for (const { kind, needs, summary } of definitions)
     if (needs !== undefined && namedKinds.includes(kind as FaultKind) && !hasFeature(cluster, needs))
       throw new ContractError(

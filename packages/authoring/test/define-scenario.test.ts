@@ -135,9 +135,11 @@ describe('faults', () => {
 
   it('default to the common kinds that the nodes support, unless the scenario lists kinds or draws its own', () => {
     const options = { name: 'busy', nodes: { server: [3, busy] } } as const;
-    const common = ['call-fault', 'crash', 'partition', 'pause', 'slow-link'];
-    expect([...kinds(defineScenario(options))].toSorted()).toEqual(common);
-    expect([...kinds(scenario({ on: ['server'], except: ['crash'] }))].toSorted()).toEqual(common.toSpliced(1, 1));
+    const common = kinds(defineScenario(options));
+    expect([...common]).toEqual(expect.arrayContaining(['call-fault', 'crash', 'partition', 'pause', 'slow-link']));
+    expect(common).not.toContain('deploy');
+    common.delete('crash');
+    expect(kinds(scenario({ on: ['server'], except: ['crash'] }))).toEqual(common);
     expect([...kinds(defineScenario({ ...options, faults: { draw: () => ({ settings: {}, faults: [] }) } }))]).toEqual(
       [],
     );

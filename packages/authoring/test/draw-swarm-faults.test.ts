@@ -23,6 +23,7 @@ const options: SwarmOptions = {
   decisiveMicros: [SECOND / 4],
   trustsMonotonicClocks: false,
   versions: ['v2'],
+  losable: { groups: [[0, 1, 2, 3, 4]], count: 1 },
   dateChanges: [{ millis: 86_400_000, name: 'midnight' }],
   nodeKinds: Array(7).fill({
     ...STATE_MACHINE,

@@ -36,7 +36,7 @@ it('waits longer for a quiet system, and for a busy one with a long timer', asyn
 });
 
 it('waits for a clock that was set back, unless the scenario sets `recoversWithin`', async () => {
-  const faults = [{ kind: 'clock-correction', nodes: [0], stepMicros: -60 * MINUTE, at: SECOND }] as const;
+  const faults = [{ kind: 'clock-step', nodes: [0], stepMicros: -60 * MINUTE, at: SECOND }] as const;
   const polling = 'setInterval(poll, 300); setTimeout(() => (runAt -= 150_000));';
   expect(await seenWith(polling, { faults })).toBeUndefined();
   expect(await seenWith(polling, { faults, recoversWithin: '6m' })).toContain('too slow or stuck');

@@ -3,10 +3,10 @@ import type { FaultDefinition, FaultKind, NodeId } from '@barksim/sim-core';
 import type { FaultPlan } from './fault-plan.ts';
 import { supportsFault } from './fault-support.ts';
 import type { FaultTargets } from './fault-targets.ts';
-import { hasFeature } from './kinds/drawing.ts';
+import { hasFeature, type SwarmCluster } from './kinds/drawing.ts';
 import type { ActivityProfile } from './profile.ts';
 
-type Nodes = Pick<FaultTargets, 'nodeCount' | 'servers' | 'groups' | 'nodeKinds'>;
+type Nodes = Pick<FaultTargets, 'nodeCount' | 'servers' | 'ownServers' | 'groups' | 'nodeKinds'>;
 
 export interface ProfiledScenario {
   readonly allowed: FaultPlan;
@@ -64,4 +64,11 @@ export function explainFutility(kind: FaultKind, scenario: ProfiledScenario): st
   if (listTargets(definition, scenario).length > 0) return undefined;
   if (kind === 'clock-reset') return 'no node has such a clock';
   return kind === 'clock-step' ? 'none of your programs reads the wall clock' : 'they apply to none of your programs';
+}
+
+/** Returns the groups of the user's own servers that can lose as many members as `atMost.lost` allows. */
+export function findLosable({ maxLost: count }: FaultPlan, targets: Nodes): SwarmCluster['losable'] {
+  const isTarget = (id: NodeId): boolean => targets.servers.includes(id) && targets.ownServers.includes(id);
+  const groups = Object.values(targets.groups).filter((ids) => ids.length > count && ids.every(isTarget));
+  return count > 0 && groups.length > 0 ? { groups, count } : undefined;
 }

@@ -4,9 +4,9 @@ import { fitClockFaults, sizeClockFaults } from './clock-limits.ts';
 import { drawSwarmFaults, type SwarmException } from './draw-swarm-faults.ts';
 import type { FaultPlan } from './fault-plan.ts';
 import type { FaultTargets } from './fault-targets.ts';
-import { explainFutility, listTargets, type ProfiledScenario } from './fault-uses.ts';
+import { explainFutility, findLosable, listTargets, type ProfiledScenario } from './fault-uses.ts';
 import { builtInKind } from './kinds/built-in.ts';
-import { hasFeature, type SwarmCluster } from './kinds/drawing.ts';
+import { hasFeature } from './kinds/drawing.ts';
 import { drawKind, type DrawableKind } from './kinds/generator.ts';
 import type { ActivityProfile } from './profile.ts';
 import type { CallTargeter } from './targeted-faults.ts';
@@ -81,11 +81,4 @@ function exceptionFor(
   if (kind === 'slow-service' || kind === 'lost-workers') return hasCapacity && usual;
   if (definition.damagesDurable === true && allowed.mostDamaged(targets.servers) === 0) return false;
   return { ...usual, servers };
-}
-
-/** Returns the groups of the user's own servers that can lose as many members as `atMost.lost` allows. */
-function findLosable({ maxLost: count }: FaultPlan, targets: FaultTargets): SwarmCluster['losable'] {
-  const isTarget = (id: NodeId): boolean => targets.servers.includes(id) && targets.ownServers.includes(id);
-  const groups = Object.values(targets.groups).filter((ids) => ids.length > count && ids.every(isTarget));
-  return count > 0 && groups.length > 0 ? { groups, count } : undefined;
 }

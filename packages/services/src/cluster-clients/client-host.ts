@@ -1,5 +1,7 @@
 /** Connects a built-in client, such as `httpKeyValue`, to the test process's clock and network. */
 import { findMachine, NODE_PROCESS, type Guest, type ProcessState } from '@barksim/processes';
+import { ContractError } from '@barksim/sim-core';
+import { isLostMember } from '@barksim/sim-core/internal';
 import { describePorts } from '../watch/service-status.ts';
 import { watchedOf } from '../watch/watched-process.ts';
 import { sleep } from '../watch/waiting.ts';
@@ -20,9 +22,16 @@ export function clusterAccessOf(
     countFaultChanges: () => guest.probe.countFaultChanges(),
     send: (request, timeoutMicros) => track(pool.send(request, timeoutMicros)),
     sleep: (micros) => sleep(guest, micros),
-    membersOf: (group) => groups[group]!.map((node) => hostNames[node]!),
+    membersOf: (group) => groups[group]!.map((node) => hostNames[node]!).filter((member) => !isLost(guest, member)),
     describe: (member) => describeMember(guest, member),
   };
+}
+
+/** Whether the node with this name has failed permanently. */
+export function isLost({ probe, options }: Guest, name: string): boolean {
+  const node = options.hostNames.indexOf(name);
+  if (node < 0) throw new ContractError(`isLost('${name}'): expected one of ${options.hostNames.join(', ')}`);
+  return isLostMember(probe.lastStateOf(node) as object);
 }
 
 /** Describes a member's ports and last output, to help diagnose a cluster that doesn't serve requests. */

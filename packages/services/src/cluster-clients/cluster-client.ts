@@ -64,7 +64,7 @@ const SHOWN_BODY_LENGTH = 100;
 
 export class ClusterClient {
   readonly host: ClientHost;
-  readonly members: readonly string[];
+  readonly #group: string;
   readonly #settings: ClientSettings;
   readonly #padding: ValuePadding;
   /** The number of values generated for writes that aren't part of a workload step. */
@@ -72,9 +72,14 @@ export class ClusterClient {
 
   constructor(host: ClientHost, group: string, settings: ClientSettings) {
     this.host = host;
-    this.members = this.host.membersOf(group);
+    this.#group = group;
     this.#settings = settings;
     this.#padding = new ValuePadding(host.valueBytes);
+  }
+
+  /** The members that haven't failed permanently. */
+  get members(): readonly string[] {
+    return this.host.membersOf(this.#group);
   }
 
   /** Sends one request, and never rejects. Redirects aren't followed, because they can turn a write into a read. */

@@ -69,5 +69,7 @@ function listStuck(view: WorldView, withinMicros: Micros, connections: number): 
 }
 
 function listLostMembers(view: WorldView): NodeId[] {
-  return Array.from({ length: view.nodeCount }, (_, node) => node).filter((node) => isLostMember(view.stateOf(node)));
+  return Array.from({ length: view.nodeCount }, (_, node) => node).filter((node) =>
+    isLostMember(view.stateOf(node) as object),
+  );
 }

@@ -18,7 +18,7 @@ import {
 import { mayBeSuccess } from '@barksim/wire';
 import { Bursts } from '../cluster-clients/bursts.ts';
 import { CLIENT_HOST, type ClientContext } from '../cluster-clients/cluster-client.ts';
-import { clusterAccessOf } from '../cluster-clients/client-host.ts';
+import { clusterAccessOf, isLost } from '../cluster-clients/client-host.ts';
 import { findStore } from '../cluster-clients/http-key-value.ts';
 import { REPLAY, type ReplayContext } from '../recorded-requests/recorded-requests.ts';
 import { titleOfError } from '../rules/error-title.ts';
@@ -89,6 +89,7 @@ export class TestRun {
     this.#context = {
       settings: copyData(options.settings, 'settings'),
       attempt,
+      isLost: (name) => isLost(guest, name),
       [CLIENT_HOST]: {
         history,
         refuse,

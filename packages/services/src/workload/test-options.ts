@@ -81,6 +81,8 @@ export interface TestContext<Settings = any> {
   readonly settings: Settings;
   /** Wraps a call that a fault may break, as in `attempt(() => redis.get(id))`. `fetch` doesn't need it. */
   readonly attempt: Attempt;
+  /** Whether a node such as `'store2'` has failed permanently, so that a check can skip it. See `atMost.lost`. */
+  readonly isLost: (name: string) => boolean;
 }
 
 /** The argument passed to a step. It doesn't change when the shrinker removes other steps. */

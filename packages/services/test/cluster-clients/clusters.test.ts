@@ -39,6 +39,7 @@ it.each([
   ['closes connections without warning', scenarios.closingSilently],
   ['sends stray bytes after a response', scenarios.strayBytes],
   ['compresses unless it is asked not to', scenarios.defaultGzip],
+  ['loses a follower permanently', scenarios.lostFollower],
   ['is killed between the headers and a body of unknown length', scenarios.lateBody],
 ])('finds no violation in a store that %s', SLOW, async (_what, scenario) => {
   expect(await run(scenario)).toMatchObject({ violations: [], verdict: 'pass' });

@@ -39,8 +39,8 @@ describe('default faults', () => {
 
   it('catch a duration measured with the wall clock, but not with the monotonic clock', async () => {
     const measuring = (now: string) => checking(`new Date(); let last = ${now}`, `last <= (last = ${now})`);
-    expect(await firstViolatedWith('clock-correction', measuring('Date.now()'))).toBe('right');
-    expect(violatedIn(await runsWith('clock-correction', measuring('performance.now()'), 8))).toEqual([]);
+    expect(await firstViolatedWith('clock-step', measuring('Date.now()'))).toBe('right');
+    expect(violatedIn(await runsWith('clock-step', measuring('performance.now()'), 8))).toEqual([]);
   });
 
   it('catch a program that caches its time zone offset, and pass one that does not', async () => {

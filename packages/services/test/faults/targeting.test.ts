@@ -86,6 +86,7 @@ describe('a focused run', () => {
     ['dead-connection', { servers: [1] }],
     ['stalls', { dateReaders: [] }],
     ['clocks-back', { dateReaders: [] }],
+    ['clocks-back', { limitsClocks: true }],
     ['busy-deploy', { deployed: [] }],
     ['slow-sinks', { profile: { calls: [{ ...CALL, medium: 'file' }] } }],
   ])('with %s has no fault for %o', (focus, changes) => {
@@ -111,8 +112,8 @@ describe('a focused run', () => {
 
   it("slews a stalling node's clock if that is allowed", () => {
     const stalls = { kind: 'stalls', nodes: [0], stallMicros: 2 * SECOND, ...during(0, 60) };
-    expect(draw('stalls')).toEqual([stalls]);
-    expect(draw('stalls', { slewsClocks: true })).toMatchObject([stalls, { kind: 'clock-slew', slewMicros: -180_000 }]);
+    expect(draw('stalls', { limitsClocks: true })).toEqual([stalls]);
+    expect(draw('stalls')).toMatchObject([stalls, { kind: 'clock-drift', driftPpm: -3_000, clock: 'wall' }]);
   });
 
   it.each([
@@ -120,7 +121,7 @@ describe('a focused run', () => {
     [timers([], 150 * SECOND), -2 * MINUTE],
     [timers([], 2 * HOUR), -HOUR],
   ])('sets clocks back as far as the run can wait: case %#', (longTimers, stepMicros) => {
-    expect(draw('clocks-back', { longTimers })).toMatchObject([{ kind: 'clock-correction', stepMicros }]);
+    expect(draw('clocks-back', { longTimers })).toMatchObject([{ kind: 'clock-step', stepMicros }]);
   });
 
   it.each([

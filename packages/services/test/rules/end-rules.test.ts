@@ -1,8 +1,8 @@
 /** Tests when a suspicion at the end of a run becomes a finding. */
 import type { ProcessState } from '@barksim/processes';
 import { HOUR, SECOND } from '@barksim/sim-core';
+import { markAsLost } from '@barksim/sim-core/internal';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { lostMember } from '../../src/faults/kinds/lost-member.ts';
 import { END_RULES } from '../../src/rules/end-rules.ts';
 import { withoutLostMember } from '../../src/rules/failing-over.ts';
 import { createState, placeProcess } from '../support/scripted-machine.ts';
@@ -26,7 +26,7 @@ beforeAll(async () => void (state = await createState()));
 function viewOf(shop: ScriptedProcess, tcp: object = {}, hasLostDb = false): any {
   placeProcess(state, Object.assign(shop.at(41).guest, { tcp: { listeningPorts: [80], connections: [], ...tcp } }));
   const states = [state, {}, {}];
-  if (hasLostDb) lostMember.onShutdown!(states[2]);
+  if (hasLostDb) markAsLost(states[2]!);
   return {
     nodeCount: 3,
     nowMicros: 40 * SECOND,

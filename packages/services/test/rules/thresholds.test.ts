@@ -193,7 +193,7 @@ describe('process/recovers', () => {
     [{ kind: 'pause', until: 11 }, false],
     [{ kind: 'pause' }, false],
     [{ kind: 'terminated-sessions' }, true],
-    [{ kind: 'clock-correction' }, true],
+    [{ kind: 'clock-step' }, true],
     [{ kind: 'crash-and-wipe', until: 5 }, false],
   ])('applies after %o if faults end at 10: %s', (fault, applies) => {
     const plan = { faults: [{ nodes: [0], at: 1, ...fault }] };

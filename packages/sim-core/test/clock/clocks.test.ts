@@ -170,13 +170,10 @@ describe('a clock', () => {
     expect(clock.toVirtual(1_000, 0)).toBeLessThanOrEqual(10_000);
   });
 
-  it('slews the wall clock at the given rate, up to the given total', () => {
+  it('restarts the monotonic clock, and leaves the wall clock alone', () => {
     const clock = new SimClock(0, 0);
-    clock.addWallSlew(1_000_000, -500, 1_000);
-    const walls = [1_000_000, 1_100_000, 1_499_999, 1_500_000, 9_000_000].map((now) => clock.wall(now) - now);
-    expect(walls).toEqual([0, -100, -499, -500, -500]);
-    clock.addWallSlew(0, 3_600_000_000, 1);
-    expect(clock.wall(200 * 365 * 24 * HOUR) - 200 * 365 * 24 * HOUR).toBe(3_600_000_000 - 500);
+    clock.resetMonotonic(5_000);
+    expect([clock.monotonic(5_200), clock.wall(5_200)]).toEqual([200, 5_200]);
   });
 
   it('can be saved and loaded', () => {

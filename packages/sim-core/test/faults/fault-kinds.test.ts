@@ -64,8 +64,10 @@ const SHOWN_ELSEWHERE: readonly string[] = [
   // In `services`: idle-connections.long.test.ts
   'idle-drop',
   // In `services`: dates.long.test.ts
-  'clock-correction',
   'start-date',
+  // In `authoring`: default-faults.test.ts
+  'clock-reset',
+  'lost-member',
   // capacity.test.ts
   'slow-service',
   'lost-workers',
@@ -136,12 +138,6 @@ const demonstrations: Record<string, Demonstration> = {
     healthy: [1_000, 1_000],
     faulty: [1_100, 1_100],
   },
-  'clock-slew': {
-    fault: { nodes: [0], slewMicros: -900_000, ratePpm: 100_000 },
-    measure: (w) => clocks(w).slice(0, 2),
-    healthy: [1_000, 1_000],
-    faulty: [1_000, 900],
-  },
   'clock-freeze': {
     fault: { nodes: [0] },
     measure: (w) => clocks(w).slice(0, 2),
@@ -154,7 +150,6 @@ const demonstrations: Record<string, Demonstration> = {
     healthy: false,
     faulty: true,
   },
-  'leap-second': { fault: { nodes: [0] }, measure: (w) => clocks(w)[2], healthy: 0, faulty: -1_000_000 },
   'clock-step': {
     fault: { nodes: [0], stepMicros: -70 },
     measure: clocks,

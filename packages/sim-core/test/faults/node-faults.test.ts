@@ -32,9 +32,9 @@ const faults: readonly Fault[] = [
   { kind: 'clock-drift', at: 150_000, until: 600_000, nodes: [2], driftPpm: 400_000, clock: 'monotonic' },
   { kind: 'clock-freeze', at: 250_000, until: 480_000, nodes: [1, 4] },
   { kind: 'clock-jitter', at: 60_000, until: 1_000_000, nodes: [0, 3], amplitudeMicros: 900 },
-  { kind: 'clock-slew', at: 90_000, until: 1_100_000, nodes: [0], slewMicros: -50_000, ratePpm: 100_000 },
+  { kind: 'clock-drift', at: 90_000, until: 1_100_000, nodes: [0], driftPpm: -100_000, clock: 'wall' },
   { kind: 'clock-step', at: 90_000, until: 700_000, nodes: [2], stepMicros: 4_000_000 },
-  { kind: 'leap-second', at: 400_000, nodes: [0, 4], style: 'smeared', smearPpm: 300_000 },
+  { kind: 'clock-reset', at: 40_000, nodes: [0, 1, 2, 3, 4] },
 ];
 const UNTIL = 1_200_000;
 

@@ -26,10 +26,14 @@ export const lostMember: FaultDefinition<LostMemberFault> = {
     world.results.tally.sometimes('effect/lost-member');
     for (const node of nodes) {
       shutDown(node, world);
-      if (typeof node.state === 'object' && node.state !== null) lostStates.add(node.state);
+      if (typeof node.state === 'object' && node.state !== null) markAsLost(node.state);
     }
   },
 };
+
+export function markAsLost(state: object): void {
+  lostStates.add(state);
+}
 
 /** Whether a `lost-member` fault has hit the process with this state. */
 export function isLostMember(state: object): boolean {

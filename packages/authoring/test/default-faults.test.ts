@@ -1,0 +1,153 @@
+/** Tests the default faults for state machines, the assumptions that limit them, and what barksim says about both. */
+import { learnAndDraw, runSeed, type Fault, type Scenario } from '@barksim/sim-core';
+import { describe, expect, it } from 'vitest';
+import { searchSeeds } from '../../../testing/test-kit.ts';
+import { always, defineScenario, MILLISECOND, program, SECOND, type Node, type ScenarioOptions } from '../src/index.ts';
+
+type Options = Partial<ScenarioOptions<any, any>>;
+
+/** Pings its peers ten times a second. */
+function pinger(readClock: (node: Node<any>) => number) {
+  return program({
+    start(node: Node<{ type: 'ping' }>) {
+      node.after('100ms', 'tick');
+      return { readingMicros: readClock(node) };
+    },
+    timers: {
+      tick(state, node) {
+        state.readingMicros = readClock(node);
+        node.sendToPeers({ type: 'ping' });
+        node.after('100ms', 'tick');
+      },
+    },
+    on: { ping() {} },
+  });
+}
+
+const onWallClock = pinger((node) => node.clock.wall());
+const onMonotonicClock = pinger((node) => node.clock.monotonic());
+
+function scenarioOf(options: Options = {}, server = onWallClock): Scenario {
+  return defineScenario<any>({ name: 'pings', nodes: { server: [3, server] }, ...options });
+}
+
+function drawPlans(scenario: Scenario): (readonly Fault[])[] {
+  return Array.from({ length: 300 }, (_, seed) => learnAndDraw(scenario, String(seed)).faults);
+}
+
+const kindsOf = (scenario: Scenario) =>
+  new Set(drawPlans(scenario).flatMap((faults) => faults.map(({ kind }) => kind)));
+
+/** Returns how far a fault moves a node's wall clock. */
+function shiftOf(fault: Fault, node: number): number {
+  if (fault.kind === 'clock-step' && fault.nodes.includes(node)) return fault.stepMicros;
+  const drifts = fault.kind === 'clock-drift' && fault.nodes.includes(node) && fault.clock !== 'monotonic';
+  return drifts ? ((fault.until! - fault.at) * fault.driftPpm) / 1_000_000 : 0;
+}
+
+describe('by default, a state machine', () => {
+  it('gets everything that happens to healthy machines and networks', () => {
+    const network = ['loss', 'duplication', 'reorder', 'late-delivery', 'one-way-partition', 'partial-partition'];
+    const machines = ['crash', 'kill', 'pause', 'clock-step', 'clock-drift', 'clock-reset'];
+    expect([...kindsOf(scenarioOf())]).toEqual(expect.arrayContaining([...network, ...machines]));
+  });
+
+  it('never reads a negative time', () => {
+    const checks = [always('positive', ({ server }) => server.every(({ state }: any) => state.readingMicros >= 0))];
+    const scenario = scenarioOf({ checks });
+    for (let seed = 0; seed < 100; seed += 1) expect(runSeed(scenario, String(seed)).violations).toEqual([]);
+  });
+
+  it('never loses a server', () => expect(kindsOf(scenarioOf())).not.toContain('lost-member'));
+});
+
+describe('a declared assumption', () => {
+  it('on clock skew is reached, and holds for any subset of the faults', () => {
+    const spreads = drawPlans(scenarioOf({ faults: { atMost: { clockSkew: '250ms' } } })).map((faults) => {
+      const totalOf = (node: number, sign: number): number =>
+        faults.reduce((sum, fault) => sum + Math.max(0, sign * shiftOf(fault, node)), 0);
+      const furthest = (sign: number): number => Math.max(...[0, 1, 2].map((node) => totalOf(node, sign)));
+      return furthest(1) + furthest(-1);
+    });
+    expect(Math.max(...spreads)).toBe(250 * MILLISECOND);
+  });
+
+  it('on clock drift is reached, and holds because drifts never overlap', () => {
+    const rates = drawPlans(scenarioOf({ faults: { atMost: { clockDriftPpm: 200 } } })).flatMap((faults) => {
+      const drifts = faults.filter((fault) => fault.kind === 'clock-drift');
+      return drifts.flatMap(({ at, nodes }) =>
+        nodes.map((node) => {
+          const active = drifts.filter((each) => each.nodes.includes(node) && each.at <= at && at < each.until!);
+          return active.reduce((sum, { driftPpm }) => sum + driftPpm, 0);
+        }),
+      );
+    });
+    expect([Math.min(...rates), Math.max(...rates)]).toEqual([-200, 200]);
+  });
+
+  it('on lost servers removes that many', () => {
+    const lost = drawPlans(scenarioOf({ faults: { atMost: { lost: 1 } } })).map(
+      (faults) => faults.flatMap((fault) => (fault.kind === 'lost-member' ? fault.nodes : [])).length,
+    );
+    expect(new Set(lost)).toEqual(new Set([0, 1]));
+  });
+
+  it.each([
+    [{ clockSkew: 250 }, "a duration with a unit, such as '250ms'"],
+    [{ clockDriftPpm: 0.01 }, 'in parts per million'],
+    [{ lost: 3 }, 'no group of your own servers has more than 3'],
+  ])('such as %o is refused', (atMost, message) => {
+    expect(() => scenarioOf({ faults: { atMost: atMost as never } })).toThrow(message);
+  });
+});
+
+it.each([
+  ['crash', true],
+  ['kill', false],
+] as const)('with `clock-reset`, a monotonic clock starts over after a %s: %s', (kind, startsOver) => {
+  const faults: Fault[] = [
+    { kind: 'clock-reset', nodes: [0], at: 0 },
+    { kind, nodes: [0], at: SECOND, until: 2 * SECOND },
+  ];
+  const isBehind = ({ server: [first, second] }: any) => first.clockMicros < second.clockMicros;
+  const scenario = scenarioOf({ faults, checks: [always('same uptime', (nodes) => !isBehind(nodes))] });
+  expect(runSeed(scenario, '0').violations.length > 0).toBe(startsOver);
+});
+
+it('a lost server stays down', async () => {
+  const checks = [always('all are up', ({ server }, { view }) => view.nowMicros < 9 * SECOND || server.every(isUp))];
+  const scenario = scenarioOf({ faults: { atMost: { lost: 1 } }, checks });
+  const { plan } = await searchSeeds(
+    (seed) => runSeed(scenario, seed),
+    ({ violations }) => violations.length > 0,
+  );
+  expect(plan.faults.map(({ kind }) => kind)).toContain('lost-member');
+});
+
+function isUp(node: { readonly isUp: boolean }): boolean {
+  return node.isUp;
+}
+
+it.each<[Options, string]>([
+  [{}, 'clock jumps (none of your programs reads the wall clock)'],
+  [{}, 'a server that never returns (set `faults.atMost.lost`)'],
+  [{ network: { fifo: true } }, 'reordering, very late messages (`network.fifo` is set)'],
+  [{ faults: { except: ['duplication'] } }, 'duplicates (in `faults.except`)'],
+  [{ faults: ['crash'] }, 'power losses (run more seeds); kills, pauses,'],
+])('a pass with %o says what it did not try: %s', (options, expected) => {
+  const scenario = scenarioOf(options, onMonotonicClock);
+  scenario.learning!.learn();
+  expect(scenario.describeUntried!({})).toContain(expected);
+});
+
+it.each<[Options, Partial<Fault>, string | undefined]>([
+  [{}, { kind: 'clock-step', stepMicros: SECOND }, "faults: { atMost: { clockSkew: '250ms' } }"],
+  [{}, { kind: 'clock-drift', driftPpm: -80_000 }, 'faults: { atMost: { clockDriftPpm: 200 } }'],
+  [{ faults: { atMost: { clockSkew: '1s' } } }, { kind: 'clock-step', stepMicros: SECOND }, "except: ['clock-step']"],
+  [{}, { kind: 'late-delivery' }, 'network: { fifo: true }'],
+  [{}, { kind: 'crash' }, undefined],
+  [{ faults: ['duplication'] }, { kind: 'duplication' }, undefined],
+])('with %o, a failure that needs %o suggests %s', (options, fault, option) => {
+  const sentences = scenarioOf(options).describeAssumptions!({ settings: null, faults: [fault as Fault] });
+  expect(sentences).toEqual(option === undefined ? [] : [expect.stringContaining(option)]);
+});
