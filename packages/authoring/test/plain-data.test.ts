@@ -154,7 +154,7 @@ describe('a message that its receiver changes', () => {
     const name = who.replaceAll(' ', '-');
     const faults = [
       { kind: 'duplication', at: 0, ppm: 500_000, spreadMicros: 5_000 },
-      { kind: 'replay', at: 0, ppm: 500_000, afterMicros: 100_000 },
+      { kind: 'duplication', at: 0, ppm: 500_000, afterMicros: 100_000 },
     ] as const;
     const scenario = defineScenario({ name, duration: '1s', nodes: { peer: [3, peer] }, faults, checks });
     const { violations, coverage } = runSeed(scenario, '0');

@@ -45,7 +45,6 @@ export default defineScenario({
       'partition',
       'one-way-partition',
       'isolation',
-      'clog',
       'slow-link',
       'connection-reset',
       'clock-step',

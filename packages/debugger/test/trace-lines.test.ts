@@ -66,8 +66,8 @@ describe('formatTraceLines', () => {
       {
         ...at,
         kind: 'heal',
-        type: 'bridge-partition',
-        data: { kind: 'bridge-partition', at: 5, bridge: 1, groups: [[0], [2]] },
+        type: 'partition',
+        data: { kind: 'partition', at: 5, groups: [[0], [2]] },
       },
     ];
     expect(
@@ -81,7 +81,7 @@ describe('formatTraceLines', () => {
       'n1 -> n2  Vote  duplicated; the copy arrives much later',
       'n1 -> n2  Vote  corrupted in flight:  { term: 19 }',
       'fault partial-partition  between n1 and n2, n2 and n3 permanently (messages are ...',
-      'end of bridge-partition  with bridge n2 between {n1} and {n3} permanently',
+      'end of partition  between {n1} and {n3} permanently',
     ]);
   });
 });

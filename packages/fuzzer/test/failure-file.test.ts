@@ -325,7 +325,7 @@ describe('scenario-specific parts of a plan', () => {
       /^plan\.orbit is not a known field; expected one of settings, /,
     );
     expect(() => check((plan) => (plan.faults = [meteor]))).toThrow(
-      /plan\.faults\[0\]\.kind is "meteor"; expected one of bridge-partition, .*, crash, /,
+      /plan\.faults\[0\]\.kind is "meteor"; expected one of isolation, .*, crash, /,
     );
   });
 

@@ -76,7 +76,6 @@ export {
 } from './values/fault-data.ts';
 export type { ProgramFaultKind } from './faults/program-faults.ts';
 export { USUAL_GRACE } from './faults/kinds/deploy.ts';
-export { BRIDGE_ROLE } from './faults/kinds/partitions.ts';
 export { canAffect, stopsCaller, type Call, type CallAction, type Interference } from './values/calls.ts';
 export type { CallFault } from './engine/faults/call-interceptor.ts';
 export type { FaultBudget } from './engine/faults/fault-budget.ts';

@@ -128,7 +128,14 @@ function drawOldMessages(drawing: Drawing): Fault[] {
   const inOrder = { ppm: 1_000_000, afterMicros: length };
   const shuffled = { ppm: 700_000, afterMicros: Math.floor(length / 2), spreadMicros: length };
   return [
-    { kind: 'replay', ...random.pick([inOrder, shuffled]), from: servers, to: servers, at: at - length, until: at },
+    {
+      kind: 'duplication',
+      ...random.pick([inOrder, shuffled]),
+      from: servers,
+      to: servers,
+      at: at - length,
+      until: at,
+    },
     // A partition would drop the replayed messages too, so delay the new ones instead.
     { kind: 'slow-link', extraMicros: length, from: servers, to: ['leader'], at, until },
     { kind: 'one-way-partition', from: ['leader'], to: servers, at, until },
@@ -186,7 +193,7 @@ function drawLateRequests(drawing: Drawing): Fault[] {
   const restartAt = (at + until) >> 1;
   const copies = { afterMicros: until - at, spreadMicros: 0, at: Math.max(at - 4 * timeoutMicros, 0), until: at };
   return [
-    { kind: 'replay', ppm: 1_000_000, from, ...copies },
+    { kind: 'duplication', ppm: 1_000_000, from, ...copies },
     { kind: 'pause', nodes: from, at, until },
     { kind: 'crash', nodes: servers, at: restartAt, until: restartAt + 1 },
   ];

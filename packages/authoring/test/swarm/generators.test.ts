@@ -32,6 +32,43 @@ it.each([
   expect(new Set(faults.map((fault) => 'capacityBytes' in fault))).toEqual(new Set(hasSpace));
 });
 
+/** Draws a kind 300 times for five servers. Returns the faults of each draw, which may last from 1 to 3 seconds. */
+function drawMany(kind: Fault['kind'], more: object = {}): any[][] {
+  const cluster: any = { nodeCount: 5, servers: [0, 1, 2, 3, 4], roles: [], endMicros: 4 * SECOND, ...more };
+  const drawing = { random: new SeededStreams('1').stream('faults'), cluster, at: SECOND, until: 3 * SECOND };
+  return Array.from({ length: 300 }, () => [...drawKind(builtInKind(kind), drawing)]);
+}
+
+it('a random partial partition can be a bridge, a chain or a ring', () => {
+  const countPeers = ({ pairs }: any, node: NodeId): number =>
+    4 - pairs.filter((pair: NodeId[]) => pair.includes(node)).length;
+  const shapes = drawMany('partial-partition').map(([fault]) =>
+    [0, 1, 2, 3, 4]
+      .map((node) => countPeers(fault, node))
+      .sort((a, b) => a - b)
+      .join(''),
+  );
+  expect(shapes).toEqual(expect.arrayContaining(['22224', '11222', '22222']));
+});
+
+it('random loss can come in bursts, or take the same links down repeatedly', () => {
+  const draws = drawMany('loss');
+  expect(draws.some(([fault]) => 'burstPpm' in fault)).toBe(true);
+  const [first, second] = draws.find((faults) => faults.length > 1)!;
+  expect(second).toEqual({ ...first, ppm: 1_000_000, at: second.at, until: second.until });
+  expect(second.at).toBeGreaterThan(first.until);
+});
+
+it('late copies of messages arrive before the faults end', () => {
+  const late = drawMany('duplication')
+    .flat()
+    .filter((fault) => 'afterMicros' in fault);
+  expect(late).not.toEqual([]);
+  expect(
+    late.filter(({ until, afterMicros, spreadMicros }) => until + afterMicros + spreadMicros > 4 * SECOND),
+  ).toEqual([]);
+});
+
 const END_MICROS = 3 * SECOND;
 const RECOVERY_MICROS = 100 * MILLISECOND;
 
@@ -97,10 +134,7 @@ function isStopped({ nodes }: World, node: NodeId): boolean {
 
 function isCut({ network }: World, from: NodeId, to: NodeId): boolean {
   const link = network.link(from, to);
-  return (
-    link.cutBy.length > 0 ||
-    (link.hasImpairments && link.impairments.blockedBy.length + link.impairments.flaps.length > 0)
-  );
+  return link.cutBy.length > 0 || (link.hasImpairments && link.impairments.blockedBy.length > 0);
 }
 
 /** Whether both nodes are up and can reach each other. */

@@ -149,7 +149,7 @@ export const secure: Demonstration<boolean> = {
     return {
       nodes: { bank, client },
       duration: '3s',
-      faults: [{ kind: 'replay', ppm: 400_000, afterMicros: SECOND, at: 0 }],
+      faults: [{ kind: 'duplication', ppm: 400_000, afterMicros: SECOND, at: 0 }],
     };
   },
   rows: { 'total transferred': ({ nodes }) => `${nodes.bank.state.received} euros` },

@@ -14,7 +14,7 @@ import {
 import { listNames } from './values.ts';
 
 /** The word that introduces each field's nodes. Fields that aren't listed use their own name. */
-const PREPOSITIONS: Readonly<Record<string, string>> = { nodes: 'on', node: 'on', bridge: 'with bridge' };
+const PREPOSITIONS: Readonly<Record<string, string>> = { nodes: 'on', node: 'on' };
 
 type Groups = readonly (readonly Target[])[];
 

@@ -262,7 +262,7 @@ export class BranchingSearch {
     const spreadMicros = Math.ceil(random.pick([0.3, 2]) * timeoutMicros);
     const faults = random.pick<Fault[]>([
       [],
-      [{ kind: 'replay', from: nodes, to: nodes, ppm: 300_000, afterMicros: 1, spreadMicros, ...times }],
+      [{ kind: 'duplication', from: nodes, to: nodes, ppm: 300_000, afterMicros: 1, spreadMicros, ...times }],
       [{ kind: 'late-delivery', nodes, ppm: 100_000, changes: random.int(1, 2), ...times }],
     ]);
     return faults.filter(({ kind }) => this.#drawnKinds.has(kind));

@@ -49,7 +49,7 @@ it.each([
 });
 
 it.each<Fault>([
-  { kind: 'replay', ppm: 1_000_000, afterMicros: 2 * SECOND, at: 0, until: SECOND },
+  { kind: 'duplication', ppm: 1_000_000, afterMicros: 2 * SECOND, at: 0, until: SECOND },
   { kind: 'duplication', ppm: 1_000_000, spreadMicros: 5 * SECOND, at: 0, until: SECOND },
 ])('does not open a second connection for a finished client under a $kind fault', async (fault) => {
   const { output } = await runPrograms(

@@ -49,7 +49,7 @@ export const rethinkdb2016 = defineScenario({
   name: 'incident/rethinkdb-2016',
   description: 'RethinkDB, 2016: a removed server rejoins with no state and votes twice',
   nodes: { server: [2, server], member: member(true), administrator },
-  faults: [{ kind: 'replay', ppm: 1_000_000, afterMicros: SECOND / 2, to: ['member'], at: 0, until: SECOND / 10 }],
+  faults: [{ kind: 'duplication', ppm: 1_000_000, afterMicros: SECOND / 2, to: ['member'], at: 0, until: SECOND / 10 }],
   checks: [
     always(
       'an election has one winner',

@@ -76,14 +76,6 @@ const demonstrations: Record<string, Demonstration> = {
   partition: { fault: { groups: [[0], [1, 2]] }, measure: twoLinks, healthy: [1, 1], faulty: [0, 0] },
   'one-way-partition': { fault: { from: [0], to: [1] }, measure: twoLinks, healthy: [1, 1], faulty: [0, 1] },
   isolation: { fault: { nodes: [1] }, measure: twoLinks, healthy: [1, 1], faulty: [0, 0] },
-  'bridge-partition': {
-    fault: { bridge: 2, groups: [[0], [1]] },
-    measure: threeWays,
-    healthy: [1, 1, 1],
-    faulty: [0, 1, 1],
-  },
-  'ring-partition': { fault: { nodes: [0, 2, 1, 3] }, measure: threeWays, healthy: [1, 1, 1], faulty: [0, 1, 1] },
-  'chain-partition': { fault: { nodes: [0, 2, 1] }, measure: threeWays, healthy: [1, 1, 1], faulty: [0, 1, 1] },
   'partial-partition': { fault: { pairs: [[0, 1]] }, measure: threeWays, healthy: [1, 1, 1], faulty: [0, 1, 1] },
   crash: { fault: { nodes: [1] }, measure: towardsSecond, healthy: [100], faulty: [] },
   kill: { fault: { nodes: [1] }, measure: towardsSecond, healthy: [100], faulty: [] },
@@ -105,20 +97,6 @@ const demonstrations: Record<string, Demonstration> = {
     faulty: [true],
   },
   'slow-link': { fault: { extraMicros: 700 }, measure: towardsSecond, healthy: [100], faulty: [800] },
-  // A burst that starts immediately and never ends.
-  'burst-loss': { fault: { enterPpm: 1_000_000, leavePpm: 0 }, measure: towardsSecond, healthy: [100], faulty: [] },
-  replay: {
-    fault: { ppm: 1_000_000, afterMicros: 3_000 },
-    measure: towardsSecond,
-    healthy: [100],
-    faulty: [100, 3_000],
-  },
-  'delay-shape': {
-    fault: { delay: { kind: 'constant', micros: 900 } },
-    measure: towardsSecond,
-    healthy: [100],
-    faulty: [900],
-  },
   corruption: { fault: { ppm: 1_000_000 }, measure: towardsSecond, healthy: [100], faulty: [] },
   // 20 bytes per millisecond. The message has about 30 bytes.
   bandwidth: {
@@ -128,8 +106,6 @@ const demonstrations: Record<string, Demonstration> = {
     faulty: [true],
   },
   'late-delivery': { fault: { nodes: [1], ppm: 1_000_000 }, measure: towardsSecond, healthy: [100], faulty: [] },
-  clog: { fault: {}, measure: towardsSecond, healthy: [100], faulty: [] },
-  flapping: { fault: { periodMicros: 1_000, upPpm: 0 }, measure: towardsSecond, healthy: [100], faulty: [] },
   'clock-drift': {
     fault: { nodes: [0], driftPpm: 100_000 },
     measure: (w) => clocks(w).slice(0, 2),

@@ -43,7 +43,7 @@ describe('burst loss', () => {
   const COUNT = 60_000;
 
   it('has the rate, burst lengths and gaps of the Gilbert-Elliott model', () => {
-    const fault: Fault = { kind: 'burst-loss', at: 0, enterPpm: 20_000, leavePpm: 200_000 };
+    const fault: Fault = { kind: 'loss', at: 0, ppm: 20_000, burstPpm: 800_000 };
     const lost = missing(sendMany(COUNT, 10, { faults: [fault] }), COUNT);
     // The link is bad for a fraction enter / (enter + leave) of all messages. Burst and gap lengths are geometric, with
     // means of 1 / leave and 1 / enter.
@@ -55,16 +55,9 @@ describe('burst loss', () => {
     for (const n of [1, 3, 8]) expect(Math.abs(rate(bursts, (length) => length > n) - 0.8 ** n)).toBeLessThan(0.05);
   });
 
-  it('has a separate loss probability for each state', () => {
-    const fault: Fault = {
-      kind: 'burst-loss',
-      at: 0,
-      enterPpm: 500_000,
-      leavePpm: 500_000,
-      badLossPpm: 400_000,
-      goodLossPpm: 100_000,
-    };
-    const lost = missing(sendMany(20_000, 10, { faults: [fault] }), 20_000);
+  it('has a separate loss probability for each state in the network options', () => {
+    const burstLoss = { enterPpm: 500_000, leavePpm: 500_000, badLossPpm: 400_000, goodLossPpm: 100_000 };
+    const lost = missing(sendMany(20_000, 10, { link: { ...CONSTANT, burstLoss } }), 20_000);
     expect(Math.abs(rate(lost, (each) => each) - 0.25)).toBeLessThan(0.013);
   });
 
@@ -82,17 +75,23 @@ describe('burst loss', () => {
   });
 
   it('ends with the fault, even during a burst', () => {
-    const fault: Fault = { kind: 'burst-loss', at: 0, until: 1_000, enterPpm: MILLION, leavePpm: 0 };
+    const fault: Fault = { kind: 'loss', at: 0, until: 1_000, ppm: MILLION, burstPpm: MILLION };
     const lost = missing(sendMany(200, 10, { faults: [fault] }), 200);
     expect(lost.indexOf(false)).toBe(100);
     expect(lost.lastIndexOf(true)).toBe(99);
   });
 });
 
-describe('replay', () => {
+describe('duplication with `afterMicros`', () => {
   it('delivers messages again at the given rate and time, even on FIFO links', () => {
     for (const fifo of [false, true]) {
-      const fault: Fault = { kind: 'replay', at: 0, ppm: 100_000, afterMicros: 3 * MILLION, spreadMicros: MILLION };
+      const fault: Fault = {
+        kind: 'duplication',
+        at: 0,
+        ppm: 100_000,
+        afterMicros: 3 * MILLION,
+        spreadMicros: MILLION,
+      };
       const world = sendMany(10_000, 10, { link: { ...CONSTANT, fifo }, faults: [fault] });
       const late = received(world, 1)
         .map(({ atMicros, message }) => atMicros - Number(message.text) * 10)
@@ -136,35 +135,12 @@ describe('very low probabilities', () => {
   });
 });
 
-describe('a flapping link', () => {
-  it('drops messages that are sent or arrive while it is down', () => {
-    const fault: Fault = {
-      kind: 'flapping',
-      at: 5_000,
-      until: 25_000,
-      periodMicros: 4_000,
-      upPpm: 750_000,
-      from: [0],
-      to: [1],
-    };
-    const world = sendMany(300, 100, { faults: [fault] });
-    const isDown = (now: number): boolean => now >= 5_000 && now < 25_000 && (now - 5_000) % 4_000 >= 3_000;
-    const expected = Array.from({ length: 300 }, (_, i) => isDown(i * 100) || isDown(i * 100 + 100));
-    expect(missing(world, 300)).toEqual(expected);
-    expect(expected.filter(Boolean)).toHaveLength(55);
-  });
-
-  it('is only up when both overlapping faults allow it', () => {
-    const flap = (periodMicros: number): Fault => ({ kind: 'flapping', at: 0, periodMicros, upPpm: 500_000 });
-    const lost = missing(sendMany(160, 50, { faults: [flap(2_000), flap(4_000)] }), 160);
-    const isDown = (now: number): boolean => now % 2_000 >= 1_000 || now % 4_000 >= 2_000;
-    expect(lost).toEqual(Array.from({ length: 160 }, (_, i) => isDown(i * 50) || isDown(i * 50 + 100)));
-  });
-});
-
-describe('a clog', () => {
+describe('a one-way partition with `hold`', () => {
   it('blocks messages in one direction, and delivers them in order when it ends', () => {
-    const world = worldOf({ link: CONSTANT, faults: [{ kind: 'clog', at: 1_050, until: 9_000, from: [0], to: [1] }] });
+    const world = worldOf({
+      link: CONSTANT,
+      faults: [{ kind: 'one-way-partition', hold: true, at: 1_050, until: 9_000, from: [0], to: [1] }],
+    });
     world.runUntil(1_000);
     for (let i = 0; i < 50; i += 1) {
       hostOf(world, 0).send(1, note(String(i)));
@@ -178,11 +154,11 @@ describe('a clog', () => {
     expect(received(world, 1).every(({ atMicros }) => atMicros === 9_000)).toBe(true);
   });
 
-  it('drops the messages if the receiver is down when the clog ends', () => {
+  it('drops the messages if the receiver is down when the partition ends', () => {
     const world = worldOf({
       link: CONSTANT,
       faults: [
-        { kind: 'clog', at: 0, until: 5_000 },
+        { kind: 'one-way-partition', hold: true, at: 0, until: 5_000, from: [0], to: [] },
         { kind: 'crash', at: 4_000, until: 6_000, nodes: [1] },
       ],
     });
@@ -196,28 +172,31 @@ describe('a clog', () => {
 });
 
 describe('link faults', () => {
-  const kinds: Record<string, object> = {
-    loss: { ppm: 500_000 },
-    duplication: { ppm: 500_000, spreadMicros: 10 },
-    reorder: { ppm: 500_000, windowMicros: 10 },
-    'slow-link': { extraMicros: 10, microsPerKilobyte: 10 },
-    'burst-loss': { enterPpm: 500_000, leavePpm: 500_000 },
-    replay: { ppm: 500_000, afterMicros: 10 },
-    'delay-shape': { delay: { kind: 'constant', micros: 10 } },
-    corruption: { ppm: 500_000 },
-    bandwidth: { bytesPerSecond: 10_000 },
-    clog: {},
-    flapping: { periodMicros: 1_000, upPpm: 500_000 },
-  };
+  const kinds: [kind: string, fields: object][] = [
+    ['loss', { ppm: 500_000 }],
+    ['loss', { ppm: 500_000, burstPpm: 500_000 }],
+    ['duplication', { ppm: 500_000, spreadMicros: 10 }],
+    ['duplication', { ppm: 500_000, afterMicros: 10 }],
+    ['reorder', { ppm: 500_000, windowMicros: 10 }],
+    ['slow-link', { extraMicros: 10, microsPerKilobyte: 10 }],
+    ['slow-link', { delay: { kind: 'constant', micros: 10 } }],
+    ['corruption', { ppm: 500_000 }],
+    ['bandwidth', { bytesPerSecond: 10_000 }],
+  ];
 
   it('are all tested here, except for late delivery and faults specific to Node.js processes', () => {
     const known = FAULT_DEFINITIONS.filter(({ family, needs }) => family === 'links' && needs === undefined).map(
       ({ kind }) => kind,
     );
-    expect([...Object.keys(kinds), 'late-delivery'].toSorted()).toEqual(known.toSorted());
+    expect(new Set([...kinds.map(([kind]) => kind), 'late-delivery'])).toEqual(new Set(known));
   });
 
-  it.each(Object.entries(kinds))('can affect a single direction: %s', (kind, fields) => {
+  it.each(kinds)('count as an effect of their own kind: %s %j', (kind, fields) => {
+    const { results } = sendMany(50, 40, { faults: [{ kind, at: 0, ...fields } as Fault] });
+    expect([...results.tally.coverage.keys()].filter((name) => name.startsWith('effect/'))).toEqual([`effect/${kind}`]);
+  });
+
+  it.each(kinds)('can affect a single direction: %s %j', (kind, fields) => {
     /** Sends 50 messages in each direction, and returns those that arrive. */
     const arrivals = (faults: readonly object[]): unknown[] => {
       const world = worldOf({ link: CONSTANT, faults: faults as Fault[] });
@@ -238,9 +217,9 @@ describe('link faults', () => {
 });
 
 describe('when several faults apply to a message, the random outcome', () => {
-  const burst: Fault = { kind: 'burst-loss', at: 0, enterPpm: 30_000, leavePpm: 200_000 };
+  const burst: Fault = { kind: 'loss', at: 0, ppm: 30_000, burstPpm: 800_000 };
   const corrupt: Fault = { kind: 'corruption', at: 0, ppm: 100_000 };
-  const replay: Fault = { kind: 'replay', at: 0, ppm: 100_000, afterMicros: 1_000_000 };
+  const replay: Fault = { kind: 'duplication', at: 0, ppm: 100_000, afterMicros: 1_000_000 };
   const lossy: Fault = { kind: 'loss', at: 0, ppm: 100_000 };
   const cut: Fault = { kind: 'one-way-partition', at: 10_000, until: 20_000, from: [0], to: [1] };
 
@@ -345,12 +324,11 @@ describe('a corrupted message', () => {
 
 describe('runs with every link fault', () => {
   const faults: Fault[] = [
-    { kind: 'burst-loss', at: 0, until: 900_000, enterPpm: 10_000, leavePpm: 100_000 },
+    { kind: 'loss', at: 0, until: 900_000, ppm: 10_000, burstPpm: 900_000 },
     { kind: 'corruption', at: 0, until: 1_500_000, ppm: 50_000, evadesChecksum: true },
-    { kind: 'replay', at: 0, until: 1_000_000, ppm: 30_000, afterMicros: 200_000, spreadMicros: 100_000 },
+    { kind: 'duplication', at: 0, until: 1_000_000, ppm: 30_000, afterMicros: 200_000, spreadMicros: 100_000 },
     { kind: 'bandwidth', at: 0, until: 700_000, bytesPerSecond: 20_000, queueMessages: 3, drop: 'random' },
-    { kind: 'clog', at: 400_000, until: 600_000, from: [0, 1] },
-    { kind: 'flapping', at: 1_000_000, until: 1_300_000, periodMicros: 50_000, upPpm: 500_000 },
+    { kind: 'one-way-partition', hold: true, at: 400_000, until: 600_000, from: [0, 1], to: [] },
     { kind: 'isolation', at: 1_400_000, until: 1_500_000, nodes: [2], hold: true, healSpreadMicros: 200_000 },
   ];
   const scenario = ringScenario({ tokens: 16, faults });

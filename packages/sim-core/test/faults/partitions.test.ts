@@ -71,17 +71,6 @@ describe('a partition', () => {
     fc.assert(property, RUNS);
   });
 
-  it('never cuts off the bridge node, even if a group includes it', () => {
-    const property = fc.property(grouping, fc.nat(6), (grouped, at) => {
-      const bridge = at % grouped.length;
-      const isCut = (a: NodeId, b: NodeId): boolean =>
-        a !== bridge && b !== bridge && grouped[a] !== 0 && grouped[b] !== 0 && grouped[a] !== grouped[b];
-      const fault = { kind: 'bridge-partition', bridge, groups: groupsOf(grouped) };
-      expect(cutBy(grouped.length, fault)).toEqual(pairsWhere(grouped.length, isCut));
-    });
-    fc.assert(property, RUNS);
-  });
-
   it('cuts all links to isolated nodes, apart from the listed exceptions', () => {
     const property = fc.property(someNodes, fc.nat(6), ([count, nodes], at) => {
       const exception = at % count;
@@ -90,18 +79,6 @@ describe('a partition', () => {
       expect(cutBy(count, { kind: 'isolation', nodes, except: [exception] })).toEqual(
         pairsWhere(count, (a, b) => isCut(a, b) && a !== exception && b !== exception),
       );
-    });
-    fc.assert(property, RUNS);
-  });
-
-  it('keeps neighbors connected in a ring or chain', () => {
-    const property = fc.property(someNodes, ([count, nodes]) => {
-      const neighbours = new Set(nodes.slice(1).flatMap((node, i) => [`${nodes[i]}>${node}`, `${node}>${nodes[i]}`]));
-      const isWithin = (a: NodeId, b: NodeId): boolean => nodes.includes(a) && nodes.includes(b);
-      const chain = pairsWhere(count, (a, b) => isWithin(a, b) && !neighbours.has(`${a}>${b}`));
-      expect(cutBy(count, { kind: 'chain-partition', nodes })).toEqual(chain);
-      const ends = [`${nodes[0]}>${nodes.at(-1)}`, `${nodes.at(-1)}>${nodes[0]}`];
-      expect(cutBy(count, { kind: 'ring-partition', nodes })).toEqual(chain.filter((pair) => !ends.includes(pair)));
     });
     fc.assert(property, RUNS);
   });
@@ -136,16 +113,6 @@ const anyPartition = fc.oneof(
     to: fc.constantFrom([], [3, 4]),
   }),
   fc.record({ kind: fc.constant('isolation'), nodes: fc.constantFrom([0], [3, 1]) }),
-  fc.record({
-    kind: fc.constant('bridge-partition'),
-    bridge: fc.nat(4),
-    groups: fc.constant([
-      [0, 1],
-      [2, 3, 4],
-    ]),
-  }),
-  fc.record({ kind: fc.constant('ring-partition'), nodes: fc.constantFrom([0, 1, 2, 3, 4], [4, 2, 0, 3]) }),
-  fc.record({ kind: fc.constant('chain-partition'), nodes: fc.constantFrom([0, 1, 2, 3, 4], [2, 1, 3]) }),
   fc.record({
     kind: fc.constant('partial-partition'),
     pairs: fc.constantFrom(
@@ -288,38 +255,5 @@ describe('a partition with hold', () => {
     expect(notes(world, 1)).toEqual([]);
     world.runUntil(9_000);
     expect(notes(world, 1)).toEqual(['held']);
-  });
-});
-
-describe('the bridge role', () => {
-  it('resolves to the bridge node of the active bridge partition', () => {
-    const world = worldWith(5, [
-      { kind: 'crash', at: 500, nodes: ['bridge'], until: 600 },
-      {
-        kind: 'bridge-partition',
-        at: 1_000,
-        until: 3_000,
-        bridge: 3,
-        groups: [
-          [0, 1],
-          [2, 4],
-        ],
-      },
-      { kind: 'pause', at: 2_000, until: 2_500, nodes: ['bridge'] },
-      { kind: 'pause', at: 4_000, until: 4_500, nodes: ['bridge'] },
-    ]);
-    world.runUntil(2_100);
-    expect(world.view.isPaused(3)).toBe(true);
-    expect(world.faults.faults[2]).toMatchObject({ kind: 'pause', nodes: [3] });
-    world.runUntil(5_000);
-    expect(world.results.tally.coverage.get('fault/role-not-played')).toBe(2);
-  });
-
-  it('is available even if the bridge is itself given as a role', () => {
-    const programs = Array.from({ length: 3 }, () => inbox());
-    const faults: Fault[] = [{ kind: 'bridge-partition', at: 0, bridge: 'leader', groups: [[0], [1], [2]] }];
-    const world = worldOf({ programs, faults, spec: { roles: { leader: () => 1 } } });
-    world.runUntil(0);
-    expect(cutPairs(world)).toEqual(['0>2', '2>0']);
   });
 });

@@ -17,7 +17,7 @@ const faults: readonly Fault[] = [
     hold: true,
     healSpreadMicros: 200_000,
   },
-  { kind: 'burst-loss', at: 0, enterPpm: 20_000, leavePpm: 200_000 },
+  { kind: 'loss', at: 0, ppm: 20_000, burstPpm: 800_000 },
   { kind: 'loss', at: 600_000, until: 900_000, ppm: 100_000 },
 ];
 

@@ -37,7 +37,7 @@ describe('inspecting a world', () => {
   it('lists queued and blocked messages by link, until they are in flight', () => {
     const inside = worldOf({
       faults: [
-        { kind: 'clog', at: 0, until: 5_000, from: [0], to: [1] },
+        { kind: 'one-way-partition', hold: true, at: 0, until: 5_000, from: [0], to: [1] },
         { kind: 'bandwidth', at: 0, until: 5_000, bytesPerSecond: 1_000, from: [0], to: [2] },
       ],
     });

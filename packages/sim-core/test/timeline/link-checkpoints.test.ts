@@ -7,12 +7,11 @@ import { ringScenario } from '../support/ring.ts';
 
 /** Faults that exercise all link state: bursts, send queues, blocked messages and partly healed partitions. */
 const faults: readonly Fault[] = [
-  { kind: 'burst-loss', at: 0, enterPpm: 20_000, leavePpm: 200_000, badLossPpm: 500_000 },
+  { kind: 'loss', at: 0, ppm: 20_000, burstPpm: 800_000 },
   { kind: 'bandwidth', at: 50_000, until: 900_000, bytesPerSecond: 4_000, queueMessages: 8, drop: 'random' },
-  { kind: 'clog', at: 200_000, until: 320_000, from: [1] },
+  { kind: 'one-way-partition', hold: true, at: 200_000, until: 320_000, from: [1], to: [] },
   { kind: 'corruption', at: 0, ppm: 20_000, evadesChecksum: true },
-  { kind: 'replay', at: 0, ppm: 20_000, afterMicros: 300_000, spreadMicros: 300_000 },
-  { kind: 'flapping', at: 1_000_000, until: 1_200_000, periodMicros: 30_000, upPpm: 600_000 },
+  { kind: 'duplication', at: 0, ppm: 20_000, afterMicros: 300_000, spreadMicros: 300_000 },
   {
     kind: 'partition',
     at: 400_000,
@@ -26,7 +25,7 @@ const faults: readonly Fault[] = [
   },
   { kind: 'loss', at: 600_000, until: 650_000, ppm: 500 },
   {
-    kind: 'delay-shape',
+    kind: 'slow-link',
     at: 1_300_000,
     until: 1_500_000,
     delay: { kind: 'heavy-tailed', minMicros: 500, maxMicros: 100_000 },

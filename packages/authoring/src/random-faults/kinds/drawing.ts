@@ -103,3 +103,13 @@ export function drawEveryNode({ random, cluster }: FaultDrawing): NodeId[] {
 export function allNodes({ nodeCount }: Pick<SwarmCluster, 'nodeCount'>): NodeId[] {
   return Array.from({ length: nodeCount }, (_, node) => node);
 }
+
+/** Returns up to `most` evenly spaced time windows. The first starts at `at`, and none ends after `until`. */
+export function repeatWindow(
+  { at, until }: FaultDrawing,
+  { lengthMicros, gapMicros, most }: { lengthMicros: Micros; gapMicros: Micros; most: number },
+): { at: Micros; until: Micros }[] {
+  return Array.from({ length: most }, (_, position) => at + position * (lengthMicros + gapMicros))
+    .filter((start) => start < until)
+    .map((start) => ({ at: start, until: Math.min(start + lengthMicros, until) }));
+}

@@ -1,15 +1,16 @@
 /** Generators for partitions, link faults and connection faults. */
 import {
-  BRIDGE_ROLE,
   IDLE_LIMITS,
   MILLISECOND,
   shuffled,
   type DelayShape,
+  type Fault,
+  type NodeId,
   type RandomStream,
   type Target,
 } from '@barksim/sim-core';
 import type { FaultDrawing } from './drawing.ts';
-import { allNodes, drawEveryNode, drawNode, drawNodes, drawServerId } from './drawing.ts';
+import { allNodes, drawEveryNode, drawNode, drawNodes, drawServerId, repeatWindow } from './drawing.ts';
 import type { Generators } from './generator.ts';
 
 const PARTITIONS: Generators = {
@@ -37,42 +38,51 @@ const PARTITIONS: Generators = {
     drawFields(drawing) {
       const from = drawing.random.chance(300_000) ? [] : drawNodes(drawing);
       const to = from.length > 0 && drawing.random.chance(400_000) ? [] : drawNodes(drawing);
-      return { from, to, ...drawPartitionWindow(drawing) };
+      return { from, to, ...drawPartitionWindow(drawing, 300_000) };
     },
   },
   'partial-partition': {
+    frequency: 'often',
     drawFields(drawing) {
-      const pairs: [Target, Target][] = [];
-      const count = drawing.random.int(1, 4);
-      for (let i = 0; i < count; i += 1) pairs.push([drawNode(drawing), drawServerId(drawing)]);
-      return { pairs, ...drawPartitionWindow(drawing) };
+      const shaped = drawing.random.chance(750_000) ? drawShapedPairs(drawing) : [];
+      return { pairs: shaped.length > 0 ? shaped : drawAnyPairs(drawing), ...drawPartitionWindow(drawing) };
     },
   },
-  // The bridge node sometimes crashes partway through.
-  'bridge-partition': {
-    draw(drawing) {
-      const { random, at, until, cluster } = drawing;
-      const [first = 0, ...rest] = shuffled(random, cluster.servers);
-      const groups = [rest.filter((_, place) => place % 2 === 0), rest.filter((_, place) => place % 2 === 1)];
-      const bridge: Target = random.chance(300_000) ? drawNode(drawing) : first;
-      const partition = { kind: 'bridge-partition', bridge, groups, ...drawPartitionWindow(drawing) } as const;
-      const crashesAt = at + Math.floor((until - at) / 4);
-      return random.chance(200_000) && crashesAt > at
-        ? [partition, { kind: 'crash', nodes: [BRIDGE_ROLE], at: crashesAt, until }]
-        : [partition];
-    },
-  },
-  'chain-partition': { drawFields: drawNeighbors },
-  'ring-partition': { drawFields: drawNeighbors },
 };
 
-function drawNeighbors(drawing: FaultDrawing) {
-  return { nodes: shuffled(drawing.random, drawEveryNode(drawing)), ...drawPartitionWindow(drawing) };
+/** Whether the nodes at two positions in a list are cut off from each other. `one` is less than `other`. */
+type Shape = (one: number, other: number, count: number) => boolean;
+
+const SHAPES: readonly Shape[] = [
+  // A bridge: only the first node reaches both halves (Jepsen: the bridge nemesis).
+  (one, other) => one > 0 && (other - one) % 2 === 1,
+  // A chain: each node only reaches its neighbors (Ng, Haridi and Carbone, Omni-Paxos, EuroSys 2023).
+  (one, other) => other - one > 1,
+  // A ring (Jepsen: partition-majorities-ring).
+  (one, other, count) => other - one > 1 && other - one < count - 1,
+];
+
+/** The number of pairs grows quadratically, so a shape only covers a part of a large cluster. */
+const MAX_SHAPED_NODES = 9;
+
+/** Returns the pairs that form a bridge, chain or ring. The list is empty if there are too few nodes. */
+function drawShapedPairs(drawing: FaultDrawing): [NodeId, NodeId][] {
+  const nodes = shuffled(drawing.random, drawEveryNode(drawing)).slice(0, MAX_SHAPED_NODES);
+  const isCut = drawing.random.pick(SHAPES);
+  return nodes.flatMap((node, one) =>
+    nodes
+      .filter((_, other) => one < other && isCut(one, other, nodes.length))
+      .map((peer): [NodeId, NodeId] => [node, peer]),
+  );
+}
+
+function drawAnyPairs(drawing: FaultDrawing): [Target, Target][] {
+  return Array.from({ length: drawing.random.int(1, 4) }, () => [drawNode(drawing), drawServerId(drawing)]);
 }
 
 /** Picks the options common to all partitions. Some partitions heal link by link, starting halfway to `until`. */
-function drawPartitionWindow({ random, at, until }: FaultDrawing) {
-  const hold = random.chance(150_000) ? { hold: true } : {};
+function drawPartitionWindow({ random, at, until }: FaultDrawing, holdPpm = 150_000) {
+  const hold = random.chance(holdPpm) ? { hold: true } : {};
   if (!random.chance(200_000)) return { at, until, ...hold };
   const healSpreadMicros = Math.floor((until - at) / 2);
   return { at, until: until - healSpreadMicros, healSpreadMicros, ...hold };
@@ -85,28 +95,22 @@ const DRAWN_SHAPES: readonly DelayShape[] = [
 ];
 
 const LINKS: Generators = {
-  loss: { frequency: 'often', drawFields: onLinks((random) => ({ ppm: random.pick([50_000, 300_000, 800_000]) })) },
-  'burst-loss': {
-    drawFields: onLinks((random) => ({
-      enterPpm: random.pick([20_000, 100_000]),
-      leavePpm: random.pick([50_000, 300_000]),
-    })),
+  loss: {
+    frequency: 'often',
+    draw(drawing) {
+      const { random, at, until } = drawing;
+      if (random.chance(150_000)) return drawFlapping(drawing);
+      const rates = random.chance(180_000)
+        ? { ppm: random.pick([20_000, 100_000]), burstPpm: random.pick([700_000, 950_000]) }
+        : { ppm: random.pick([50_000, 300_000, 800_000]) };
+      return [{ kind: 'loss', ...rates, ...drawLinks(drawing), at, until }];
+    },
   },
   // Only draw corruption that checksums detect, because protocols don't promise to survive any other.
   corruption: { drawFields: onLinks((random) => ({ ppm: random.pick([20_000, 200_000]) })) },
   duplication: {
     frequency: 'often',
-    drawFields: onLinks((random) => ({
-      ppm: random.pick([50_000, 300_000, 1_000_000]),
-      spreadMicros: random.pick([1, 30, 300, 1_500]) * MILLISECOND,
-    })),
-  },
-  // Replays may come from an earlier term or lease, but arrive before the final fault-free period ends.
-  replay: {
-    drawFields: onLinks((random) => {
-      const afterMicros = random.pick([20, 200, 800]) * MILLISECOND;
-      return { ppm: random.pick([30_000, 300_000]), afterMicros, spreadMicros: Math.floor(afterMicros / 2) };
-    }),
+    drawFields: (drawing) => ({ ...drawCopies(drawing), ...drawLinks(drawing) }),
   },
   reorder: {
     frequency: 'often',
@@ -117,25 +121,20 @@ const LINKS: Generators = {
   },
   'slow-link': {
     frequency: 'often',
-    drawFields: onLinks((random) => ({
-      extraMicros: random.int(MILLISECOND, 200 * MILLISECOND),
-      microsPerKilobyte: random.chance(300_000) ? random.pick([10, 200]) * MILLISECOND : 0,
-    })),
+    drawFields: onLinks((random) => {
+      if (random.chance(180_000)) return { delay: random.pick(DRAWN_SHAPES) };
+      return {
+        extraMicros: random.int(MILLISECOND, 200 * MILLISECOND),
+        microsPerKilobyte: random.chance(300_000) ? random.pick([10, 200]) * MILLISECOND : 0,
+      };
+    }),
   },
-  'delay-shape': { drawFields: onLinks((random) => ({ delay: random.pick(DRAWN_SHAPES) })) },
   bandwidth: {
     drawFields: onLinks((random) => {
       const bytesPerSecond = random.pick([2_000, 10_000, 50_000]);
       const drop = random.pick(['newest', 'oldest', 'random'] as const);
       return { bytesPerSecond, queueMessages: random.pick([3, 20, 200]), drop };
     }),
-  },
-  clog: { drawFields: onLinks(() => ({})) },
-  flapping: {
-    drawFields: onLinks((random) => ({
-      periodMicros: random.pick([10, 100, 600]) * MILLISECOND,
-      upPpm: random.pick([200_000, 500_000, 800_000]),
-    })),
   },
   'late-delivery': {
     frequency: 'often',
@@ -150,13 +149,35 @@ const LINKS: Generators = {
   },
 };
 
-/** Wraps a fault generator to also pick the affected links: all of them, or those from or to some nodes. */
+/** Takes links down several times in a row (Gill et al., Understanding Network Failures in Data Centers, 2011). */
+function drawFlapping(drawing: FaultDrawing): Fault[] {
+  const { random } = drawing;
+  const periodMicros = random.pick([10, 100, 600]) * MILLISECOND;
+  const lengthMicros = (periodMicros * random.pick([2, 5, 8])) / 10;
+  const links = drawLinks(drawing);
+  const windows = repeatWindow(drawing, { lengthMicros, gapMicros: periodMicros - lengthMicros, most: 12 });
+  return windows.map((window) => ({ kind: 'loss', ppm: 1_000_000, ...links, ...window }));
+}
+
+/** Sometimes picks copies that arrive in a later term or lease, if they can all arrive by `endMicros`. */
+function drawCopies({ random, cluster, until }: FaultDrawing) {
+  const afterMicros = random.pick([20, 200, 800]) * MILLISECOND;
+  const spreadMicros = afterMicros / 2;
+  if (random.chance(200_000) && until + afterMicros + spreadMicros <= cluster.endMicros)
+    return { ppm: random.pick([30_000, 300_000]), afterMicros, spreadMicros };
+  const ppm = random.pick([50_000, 300_000, 1_000_000]);
+  return { ppm, spreadMicros: random.pick([1, 30, 300, 1_500]) * MILLISECOND };
+}
+
+/** Wraps a fault generator to also pick the affected links. */
 function onLinks<Fields>(drawFields: (random: RandomStream) => Fields): (drawing: FaultDrawing) => Fields {
-  return (drawing) => {
-    const fields = drawFields(drawing.random);
-    const selection = drawing.random.int(0, 2);
-    return selection === 0 ? fields : { ...fields, [selection === 1 ? 'from' : 'to']: drawNodes(drawing) };
-  };
+  return (drawing) => ({ ...drawFields(drawing.random), ...drawLinks(drawing) });
+}
+
+/** Picks all links, or those from or to some nodes. */
+function drawLinks(drawing: FaultDrawing): { from?: Target[]; to?: Target[] } {
+  const selection = drawing.random.int(0, 2);
+  return selection === 0 ? {} : { [selection === 1 ? 'from' : 'to']: drawNodes(drawing) };
 }
 
 const CONNECTIONS: Generators = {

@@ -76,7 +76,7 @@ describe('with program files, barksim', () => {
     [['n1=server.ts', '--disable', 'process/answer'], 'unknown rule "process/answer"; did you mean process/answers'],
     [['n1=server.ts', '--env', 'PEERS'], 'invalid --env "PEERS": expected NAME=VALUE'],
     [['n1=server.ts', '--faults', 'crsh'], 'unknown --faults kind "crsh"; did you mean crash?'],
-    [['n1=server.ts', '--faults', 'x'], 'unknown --faults kind "x": expected one of bridge-partition, '],
+    [['n1=server.ts', '--faults', 'x'], 'unknown --faults kind "x": expected one of isolation, '],
   ])('%j is refused', async (args, message) => {
     const { status, stderr } = await barksim(['fuzz', ...args]);
     expect(stderr).toContain(`barksim: ${message}`);

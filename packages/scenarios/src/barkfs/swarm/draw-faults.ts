@@ -170,7 +170,7 @@ function drawClientRestarts(random: RandomStream, { masters, chunkServers, nodeC
   const afterMicros = random.pick([100, 400, 1_000]) * MILLISECOND;
   const times = { first: from, gap: [200, 1_000, MILLISECOND], endMicros: until } as const;
   return [
-    { kind: 'replay', ppm: 200_000, afterMicros, spreadMicros: afterMicros, from: [client], at: from, until },
+    { kind: 'duplication', ppm: 200_000, afterMicros, spreadMicros: afterMicros, from: [client], at: from, until },
     ...drawSeries(random, times, ({ at }) => [{ kind: 'restart', nodes: [client], loss: 'process', at }]),
   ];
 }

@@ -84,7 +84,7 @@ function drawThreeFaults(target: Target): Fault[] {
 function drawLateMessages({ random, server, masters }: Target): Fault[] {
   const afterMicros = random.pick([200, 500, 1_000]) * MILLISECOND;
   const window = { at: 0, until: QUIET_FROM_MICROS - 2 * afterMicros };
-  const replay = { kind: 'replay', ppm: 1_000_000, afterMicros, spreadMicros: afterMicros, ...window } as const;
+  const replay = { kind: 'duplication', ppm: 1_000_000, afterMicros, spreadMicros: afterMicros, ...window } as const;
   const faults: Fault[] = [{ ...replay, from: masters, to: [server] }];
   if (random.chance(300_000)) faults.push({ ...replay, from: [server], to: masters });
   const times = { first: SECOND, gap: [50, 400, MILLISECOND], endMicros: window.until } as const;

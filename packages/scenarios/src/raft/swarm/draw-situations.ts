@@ -38,7 +38,7 @@ function drawClientRestarts(random: RandomStream, { raft, clientCount }: RaftSet
   const ppm = random.pick([100_000, 500_000]);
   const times = { first: from, gap: [100, 600, MILLISECOND], endMicros: until } as const;
   return [
-    { kind: 'replay', ppm, afterMicros, spreadMicros: afterMicros, from: [client], at: from, until },
+    { kind: 'duplication', ppm, afterMicros, spreadMicros: afterMicros, from: [client], at: from, until },
     ...drawSeries(random, times, ({ at }) => [{ kind: 'restart', nodes: [client], loss: drawLoss(random), at }]),
   ];
 }

@@ -20,13 +20,11 @@ export function checkFaults(faults: readonly AnyFault[], path: string, kinds: Fa
   for (const [position, fault] of faults.entries()) checkTargets(fault, `${path}[${position}]`, kinds, known);
 }
 
-/** Throws ContractError unless each target is a node, a scenario role or a role assigned by another fault. */
+/** Throws ContractError unless each target is a node or one of the scenario's roles. */
 export function checkTargets(fault: AnyFault, where: string, kinds: FaultEffects, known: KnownTargets): void {
   const { nodeCount, roles } = known;
-  const isRole = (name: string): boolean =>
-    roles.includes(name) || [...kinds.values()].some((kind) => Object.hasOwn(kind.roles ?? {}, name));
   for (const target of targetsIn(fault, kinds.get(fault.kind)!.fields)) {
-    if (typeof target === 'string' && !isRole(target)) checkName(target, roles, `node or role '${target}' in ${where}`);
+    if (typeof target === 'string') checkName(target, roles, `node or role '${target}' in ${where}`);
     if (typeof target === 'number' && target >= nodeCount)
       throw new ContractError(`unknown node ${target} in ${where}: expected 0 to ${nodeCount - 1}, or a name`);
   }

@@ -254,18 +254,11 @@ export class FaultController {
 
   /** Returns the node that currently has the role, or undefined if none does. */
   #resolveRole(role: string): NodeId | undefined {
-    const resolver = this.#roles[role];
-    if (resolver === undefined) return this.#resolveRoleOfFault(role);
-    const node = resolver(this.#world.view);
+    const node = this.#roles[role]?.(this.#world.view);
     if (node !== undefined) checkNode(node, this.#world.nodes.length);
     if (!this.#world.nodes.some(({ name }) => name === role))
       this.#world.results.tally.sometimes((node === undefined ? UNPLAYED_ROLE : PLAYED_ROLE) + role);
     return node;
-  }
-
-  #resolveRoleOfFault(role: string): NodeId | undefined {
-    const fault = this.#activeFaults().findLast((each) => this.#effectOf(each).roles?.[role] !== undefined);
-    return fault && (this.#effectOf(fault).roles![role]!(fault) as NodeId);
   }
 
   /** Returns the nodes that a fault targets. Its roles must already have been replaced with node ids. */

@@ -36,11 +36,6 @@ export interface FaultEffect<F = any> {
   cuts?(fault: F, link: LinkEnds): boolean;
   /** Validates the fault against the world. Any error message must start with the name of the invalid field. */
   problem?(fault: F, world: World): string | undefined;
-  /**
-   * Names such as `bridge` that this fault gives to nodes while it is active, so that other faults can target them. If
-   * two faults define the same name, the most recent one wins.
-   */
-  readonly roles?: Readonly<Record<string, (fault: F) => Target>>;
   applyToLink?(fault: F, link: Link, world: World): void;
   /**
    * The times at which a link fault heals in steps, in ascending order. The fault ends at the last one. An empty list

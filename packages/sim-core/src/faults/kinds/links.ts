@@ -1,12 +1,11 @@
 /** Faults that drop, corrupt, duplicate or delay individual messages. */
 import type { LinkEnds } from '../../engine/faults/fault-effect.ts';
-import type { BurstLoss } from '../../network/link-impairments.ts';
 import type { Link } from '../../network/link.ts';
 import { DROP_POLICIES, type DropPolicy } from '../../network/send-queue.ts';
 import type { DelayShape } from '../../random/delay.ts';
 import type { FaultWindow, Target } from '../../values/fault-data.ts';
 import { isAmong } from '../../values/target-lists.ts';
-import { HOUR, WIDEST_SPREAD, type Micros } from '../../values/time.ts';
+import { WIDEST_SPREAD, type Micros } from '../../values/time.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
 import { choice, flag, optional, type NodesFault } from '../fault-fields.ts';
 
@@ -49,40 +48,23 @@ function selects({ from, to }: LinkFault, link: LinkEnds): boolean {
 export interface LossFault extends LinkFault {
   readonly kind: 'loss';
   readonly ppm: number;
+  /** Probability that a link loses a message right after it lost one. Default: `ppm`, so losses are independent. */
+  readonly burstPpm?: number;
 }
 
 const loss = onLinks<LossFault>({
   kind: 'loss',
-  summary: 'messages are lost independently of each other',
-  source: 'fair-lossy links (Cachin, Guerraoui and Rodrigues, 2.4.2)',
-  fields: [{ name: 'ppm', type: 'ppm', description: 'probability that a message is lost' }],
-  cuts: (fault) => fault.ppm === ALL,
-  apply: (fault, link) => link.addLoss(fault.ppm),
-});
-
-/** Switches each link independently between a good and a bad state. See `BurstLoss` for the model. */
-export interface BurstLossFault extends LinkFault, Pick<BurstLoss, 'enterPpm' | 'leavePpm'> {
-  readonly kind: 'burst-loss';
-  /** Loss probability in the bad state, in parts per million. Default: 1,000,000. */
-  readonly badLossPpm?: number;
-  /** Loss probability in the good state, in parts per million. Default: 0. */
-  readonly goodLossPpm?: number;
-}
-
-const burstLoss = onLinks<BurstLossFault>({
-  kind: 'burst-loss',
-  summary: 'messages are lost in bursts',
-  source: 'Gilbert 1960 and Elliott 1963, two-state model of burst noise',
+  summary: 'messages are lost at random',
+  source: 'fair-lossy links (Cachin, Guerraoui and Rodrigues, 2.4.2); Gilbert, Capacity of a Burst-Noise Channel, 1960',
   fields: [
-    { name: 'enterPpm', type: 'ppm', description: 'probability per message that a burst starts' },
-    { name: 'leavePpm', type: 'ppm', description: 'probability per message that a burst ends' },
-    { name: 'badLossPpm', type: 'ppm', default: ALL, description: 'loss probability during a burst' },
-    { name: 'goodLossPpm', type: 'ppm', default: 0, description: 'loss probability between bursts' },
+    { name: 'ppm', type: 'ppm', description: 'probability that a message is lost' },
+    optional('burstPpm', 'ppm', 'probability that the message after a lost one is lost too', 'the same as `ppm`'),
   ],
   // Only a burst that never ends counts as cutting the link.
-  cuts: (fault) => fault.leavePpm === 0 && (fault.badLossPpm ?? ALL) === ALL,
-  apply({ enterPpm, leavePpm, badLossPpm = ALL, goodLossPpm = 0 }, link) {
-    link.impair().addBurstLoss({ enterPpm, leavePpm, badLossPpm, goodLossPpm });
+  cuts: ({ ppm, burstPpm = ppm }) => burstPpm === ALL,
+  apply({ ppm, burstPpm }, link) {
+    if (burstPpm === undefined) link.addLoss(ppm);
+    else link.impair().addBurstLoss({ enterPpm: ppm, leavePpm: ALL - burstPpm, badLossPpm: ALL, goodLossPpm: 0 });
   },
 });
 
@@ -106,11 +88,18 @@ const corruption = onLinks<CorruptionFault>({
   apply: (fault, link) => link.impair().addCorruption(fault.ppm, fault.evadesChecksum ?? false),
 });
 
+/** Delivers messages that are sent during the fault twice. The copy may arrive after the fault ends. */
 export interface DuplicationFault extends LinkFault {
   readonly kind: 'duplication';
   readonly ppm: number;
-  readonly spreadMicros: Micros;
+  /** Delivers the copy this long after the send, out of order even on a FIFO link. Default: the usual link delay. */
+  readonly afterMicros?: Micros;
+  /** Maximum extra delay for the copy. Default: 0. */
+  readonly spreadMicros?: Micros;
 }
+
+/** Caps `afterMicros` and `spreadMicros` so that their sum never exceeds `WIDEST_SPREAD`. */
+const MAX_WAIT: Micros = WIDEST_SPREAD / 2;
 
 const duplication = onLinks<DuplicationFault>({
   kind: 'duplication',
@@ -118,38 +107,19 @@ const duplication = onLinks<DuplicationFault>({
   source: 'retransmission below the application (TigerBeetle VOPR: packet replay)',
   fields: [
     { name: 'ppm', type: 'ppm', description: 'probability that a message is duplicated' },
+    { ...optional('afterMicros', 'micros', 'time until the copy arrives', 'the usual link delay'), max: MAX_WAIT },
     {
       name: 'spreadMicros',
       type: 'micros',
-      max: WIDEST_SPREAD,
-      description: 'maximum extra delay for the copy, on top of the normal link delay',
+      default: 0,
+      max: MAX_WAIT,
+      description: 'maximum extra delay for the copy',
     },
   ],
-  apply: (fault, link) => link.addDuplication(fault.ppm, fault.spreadMicros),
-});
-
-/** Redelivers messages sent during the fault. The second delivery may happen after the fault ends. */
-export interface ReplayFault extends LinkFault {
-  readonly kind: 'replay';
-  readonly ppm: number;
-  readonly afterMicros: Micros;
-  readonly spreadMicros?: Micros;
-}
-
-/** Caps `afterMicros` and `spreadMicros` so that their sum never exceeds `WIDEST_SPREAD`. */
-const MAX_WAIT: Micros = WIDEST_SPREAD / 2;
-
-const replay = onLinks<ReplayFault>({
-  kind: 'replay',
-  summary: 'messages are delivered a second time, much later',
-  source: 'TigerBeetle, packet simulator: packets are replayed',
-  fields: [
-    { name: 'ppm', type: 'ppm', description: 'probability that a message is replayed' },
-    { name: 'afterMicros', type: 'micros', max: MAX_WAIT, description: 'minimum time between the send and the replay' },
-    { name: 'spreadMicros', type: 'micros', default: 0, max: MAX_WAIT, description: 'maximum extra time' },
-  ],
-  apply: ({ ppm, afterMicros, spreadMicros = 0 }, link) =>
-    link.impair().addReplay(ppm, afterMicros, afterMicros + spreadMicros),
+  apply({ ppm, afterMicros, spreadMicros = 0 }, link) {
+    if (afterMicros === undefined) link.addDuplication(ppm, spreadMicros);
+    else link.impair().addReplay(ppm, afterMicros, afterMicros + spreadMicros);
+  },
 });
 
 export interface ReorderFault extends LinkFault {
@@ -171,17 +141,20 @@ const reorder = onLinks<ReorderFault>({
 
 export interface SlowLinkFault extends LinkFault {
   readonly kind: 'slow-link';
-  readonly extraMicros: Micros;
+  /** Extra delay per message. Default: 0. */
+  readonly extraMicros?: Micros;
   /** Extra delay per kilobyte of message size. Default: 0. */
   readonly microsPerKilobyte?: Micros;
+  /** Replaces the link's delay distribution. If several faults set it, the most recent one wins. */
+  readonly delay?: DelayShape;
 }
 
 const slowLink = onLinks<SlowLinkFault>({
   kind: 'slow-link',
-  summary: 'every message takes longer',
-  source: 'FoundationDB simulation: clogged pairs',
+  summary: 'messages take longer',
+  source: 'FoundationDB simulation: clogged pairs; Dean and Barroso, The Tail at Scale, CACM 2013',
   fields: [
-    { name: 'extraMicros', type: 'micros', description: 'extra delay per message' },
+    { name: 'extraMicros', type: 'micros', default: 0, description: 'extra delay per message' },
     {
       name: 'microsPerKilobyte',
       type: 'micros',
@@ -189,22 +162,11 @@ const slowLink = onLinks<SlowLinkFault>({
       max: 1_000_000_000,
       description: 'extra delay per 1,000 bytes',
     },
+    optional('delay', 'delay', 'random delay per message', "the link's usual delay"),
   ],
-  apply: (fault, link) => link.slowDown(fault.extraMicros, fault.microsPerKilobyte ?? 0),
-});
-
-/** Replaces a link's delay distribution. If several of these faults overlap, the most recent one wins. */
-export interface DelayShapeFault extends LinkFault {
-  readonly kind: 'delay-shape';
-  readonly delay: DelayShape;
-}
-
-const delayShape = onLinks<DelayShapeFault>({
-  kind: 'delay-shape',
-  summary: 'message delays follow the given distribution instead of the usual one',
-  source: 'Dean and Barroso, The Tail at Scale, CACM 2013',
-  fields: [{ name: 'delay', type: 'delay', description: 'delay distribution' }],
-  apply: (fault, link) => link.setDelay(fault.delay),
+  apply({ extraMicros = 0, microsPerKilobyte = 0, delay }, link) {
+    link.slowDown(extraMicros, microsPerKilobyte, delay);
+  },
 });
 
 /** Limits bandwidth, with a send queue for each link. When the fault ends, queued messages are sent immediately. */
@@ -233,38 +195,6 @@ const bandwidth = onLinks<BandwidthFault>({
     const limit = { drop, messages: queueMessages ?? Infinity, bytes: queueBytes ?? Infinity };
     link.impair().limitBandwidth(bytesPerSecond, isLimited ? limit : undefined);
   },
-});
-
-export interface ClogFault extends LinkFault {
-  readonly kind: 'clog';
-}
-
-const clog = onLinks<ClogFault>({
-  kind: 'clog',
-  summary: 'links block all messages, and deliver them in order when the fault ends',
-  source: 'FoundationDB simulation: clogged interfaces; turmoil: hold and release',
-  fields: [],
-  cuts: () => true,
-  apply: (fault, link) => link.impair().blockedBy.push(fault.kind),
-});
-
-/** Cycles links up and down, starting with up. A message is dropped if it is sent or arrives while the link is down. */
-export interface FlappingFault extends LinkFault {
-  readonly kind: 'flapping';
-  readonly periodMicros: Micros;
-  readonly upPpm: number;
-}
-
-const flapping = onLinks<FlappingFault>({
-  kind: 'flapping',
-  summary: 'links go up and down periodically',
-  source: 'Gill, Jain and Nagappan, Understanding Network Failures in Data Centers, SIGCOMM 2011',
-  fields: [
-    { name: 'periodMicros', type: 'micros', min: 1, max: HOUR, description: 'length of one up/down cycle' },
-    { name: 'upPpm', type: 'ppm', description: 'fraction of each cycle that links are up' },
-  ],
-  cuts: (fault) => fault.upPpm < ALL,
-  apply: ({ at, periodMicros, upPpm }, link) => link.impair().flaps.push({ sinceMicros: at, periodMicros, upPpm }),
 });
 
 /**
@@ -299,17 +229,4 @@ const lateDelivery: FaultDefinition<LateDeliveryFault> = {
   },
 };
 
-export const LINK_KINDS = [
-  loss,
-  burstLoss,
-  corruption,
-  duplication,
-  replay,
-  reorder,
-  slowLink,
-  delayShape,
-  bandwidth,
-  clog,
-  flapping,
-  lateDelivery,
-];
+export const LINK_KINDS = [loss, corruption, duplication, reorder, slowLink, bandwidth, lateDelivery];

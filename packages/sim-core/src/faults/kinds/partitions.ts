@@ -9,7 +9,7 @@ import type { World } from '../../engine/world.ts';
 import type { RandomStream } from '../../random/stream.ts';
 import type { FaultField, FaultWindow, Target } from '../../values/fault-data.ts';
 import type { NodeId } from '../../values/ids.ts';
-import { isAmong, positionIn } from '../../values/target-lists.ts';
+import { isAmong } from '../../values/target-lists.ts';
 import type { Micros } from '../../values/time.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
 import { flag, optional } from '../fault-fields.ts';
@@ -42,7 +42,7 @@ interface AnyPartition extends PartitionWindow {
 }
 
 /** The definition of a partition kind, which only has to say which pairs of nodes are separated. */
-interface PartitionKind<F> extends Pick<FaultDefinition<F>, 'kind' | 'summary' | 'source' | 'fields' | 'roles'> {
+interface PartitionKind<F> extends Pick<FaultDefinition<F>, 'kind' | 'summary' | 'source' | 'fields'> {
   readonly separates: Separates<F>;
 }
 
@@ -197,19 +197,19 @@ export interface OneWayPartitionFault extends PartitionWindow {
 
 const oneWayPartition = definePartition<OneWayPartitionFault>({
   kind: 'one-way-partition',
-  summary: 'messages are lost in one direction only',
-  source: 'Cloudflare, A Byzantine failure in the real world, 2020',
+  summary: 'messages are blocked in one direction only',
+  source: 'Cloudflare, A Byzantine failure in the real world, 2020; FoundationDB simulation: clogged interfaces',
   fields: [
     {
       name: 'from',
       type: 'targets',
-      description: 'senders of the lost messages',
+      description: 'senders of the blocked messages',
       details: 'empty: all nodes not in `to`',
     },
     {
       name: 'to',
       type: 'targets',
-      description: 'receivers of the lost messages',
+      description: 'receivers of the blocked messages',
       details: 'empty: all nodes not in `from`',
     },
   ],
@@ -233,70 +233,4 @@ const partialPartition = definePartition<PartialPartitionFault>({
   separates: ({ pairs }, from, to) => pairs.some((pair) => pair.includes(from) && pair.includes(to)),
 });
 
-export interface BridgePartitionFault extends PartitionWindow {
-  readonly kind: 'bridge-partition';
-  readonly bridge: Target;
-  readonly groups: readonly (readonly Target[])[];
-}
-
-/** The name by which other faults can target the bridge node during the partition. A scenario can redefine it. */
-export const BRIDGE_ROLE = 'bridge';
-
-const bridgePartition = definePartition<BridgePartitionFault>({
-  kind: 'bridge-partition',
-  summary: 'groups of nodes are separated, but one node can still reach all of them',
-  source: 'Jepsen: the bridge nemesis',
-  fields: [
-    { name: 'bridge', type: 'target', description: 'the node that reaches all groups' },
-    { name: 'groups', type: 'groups', description: 'lists of nodes', details: 'they may include the bridge' },
-  ],
-  roles: { [BRIDGE_ROLE]: ({ bridge }) => bridge },
-  separates: ({ bridge, groups }, from, to) => from !== bridge && to !== bridge && areApart(groups, from, to),
-});
-
-export interface ChainPartitionFault extends PartitionWindow {
-  readonly kind: 'chain-partition';
-  readonly nodes: readonly Target[];
-}
-
-const chainPartition = definePartition<ChainPartitionFault>({
-  kind: 'chain-partition',
-  summary: 'the nodes form a chain in which each node can only reach its neighbors',
-  source: 'Ng, Haridi and Carbone, Omni-Paxos, EuroSys 2023: the chained scenario',
-  fields: [
-    { name: 'nodes', type: 'targets', description: 'the chain, in order', details: 'other nodes reach every node' },
-  ],
-  separates({ nodes }, from, to) {
-    return (
-      isAmong(nodes, from) && isAmong(nodes, to) && Math.abs(positionIn(nodes, from) - positionIn(nodes, to)) !== 1
-    );
-  },
-});
-
-export interface RingPartitionFault extends PartitionWindow {
-  readonly kind: 'ring-partition';
-  readonly nodes: readonly Target[];
-}
-
-const ringPartition = definePartition<RingPartitionFault>({
-  kind: 'ring-partition',
-  summary: 'the nodes form a ring in which each node can only reach its two neighbors',
-  source: 'Jepsen: partition-majorities-ring',
-  fields: [
-    { name: 'nodes', type: 'targets', description: 'the ring, in order', details: 'other nodes reach every node' },
-  ],
-  separates({ nodes }, from, to) {
-    const distance = Math.abs(positionIn(nodes, from) - positionIn(nodes, to));
-    return isAmong(nodes, from) && isAmong(nodes, to) && distance !== 1 && distance !== nodes.length - 1;
-  },
-});
-
-export const PARTITION_KINDS = [
-  partition,
-  isolation,
-  oneWayPartition,
-  partialPartition,
-  bridgePartition,
-  chainPartition,
-  ringPartition,
-];
+export const PARTITION_KINDS = [partition, isolation, oneWayPartition, partialPartition];

@@ -97,7 +97,7 @@ describe('an invalid plan', () => {
 
   it.each([
     [{ kind: 'crsh', at: 0 }, 'plan.faults[0].kind is "crsh"; expected a known name; did you mean crash?'],
-    [{ kind: 'meteor', at: 0 }, 'plan.faults[0].kind is "meteor"; expected one of bridge-partition'],
+    [{ kind: 'meteor', at: 0 }, 'plan.faults[0].kind is "meteor"; expected one of isolation'],
     [{ kind: 'crash', at: -1, nodes: [0] }, 'plan.faults[0].at is -1; expected microseconds, an integer >= 0'],
     [{ kind: 'crash', at: 0.5, nodes: [0] }, 'plan.faults[0].at is 0.5; expected microseconds, an integer >= 0'],
     [{ kind: 'crash', at: 10, until: 9, nodes: [0] }, 'plan.faults[0].until is 9; expected at least 10 (its "at")'],

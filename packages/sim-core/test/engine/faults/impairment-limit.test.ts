@@ -75,7 +75,7 @@ describe('an impairment limit', () => {
     ['one node of a separated pair', { kind: 'partial-partition', at: 0, pairs: [[0, 1]] }, 1],
     ['one node that several others cannot reach', { kind: 'one-way-partition', at: 0, from: [0], to: [1, 2, 3] }, 1],
     ['nodes behind links that lose every message', { kind: 'loss', at: 0, ppm: 1_000_000, to: [0, 1] }, 2],
-    ['nodes behind clogged links', { kind: 'clog', at: 0 }, 4],
+    ['nodes whose messages are held', { kind: 'one-way-partition', hold: true, at: 0, from: [], to: [] }, 4],
   ])('counts %s as impaired', (_, fault, impaired) => {
     expect(startedAt([fault], [{ ...all, mostImpaired: impaired }])).toEqual([0]);
     expect(startedAt([fault], [{ ...all, mostImpaired: impaired - 1 }])).toEqual([]);
