@@ -243,7 +243,7 @@ export class Cluster {
       sparesClients: on !== undefined || this.#hasDriver || this.#groups.some(({ program }) => isStub(program)),
       versions: (first ?? []).filter((version) => others.every((versions) => versions.includes(version))),
       nodeKinds: this.nodeKinds,
-      hasCapacity: groups.some(({ details }) => details.capacity !== undefined),
+      hasCapacity: groups.every(({ details }) => details.capacity !== undefined),
     };
   }
 

@@ -54,7 +54,7 @@ export interface GroupDetails<Options = unknown> extends Pick<NodeSpec, 'disk' |
   readonly options?: PerNode<Options>;
   /** The clock's offset and drift. Default: an accurate clock. */
   readonly clock?: PerNode<NodeClockOptions>;
-  /** Versions that the `restart-as` fault can start: a different program, or the same one with different options. */
+  /** Versions that `kill` and `deploy` faults can start: a different program, or the same one with other options. */
   readonly versions?: Readonly<Record<string, GroupProgram | OtherOptions<Options>>>;
 }
 

@@ -58,8 +58,8 @@ describe('before the first run, a scenario rejects', () => {
 });
 
 describe('the fault-free run rejects', () => {
-  const upgrade = { kind: 'restart-as', nodes: ['server1'], version: 'nxt', at: 1 };
-  const trigger = { when: 'sends:ping', nodes: [2], fault: { kind: 'restart-as', nodes: ['it'], version: 'nxt' } };
+  const upgrade = { kind: 'kill', nodes: ['server1'], version: 'nxt', at: 1 };
+  const trigger = { when: 'sends:ping', nodes: [2], fault: { kind: 'kill', nodes: ['it'], version: 'nxt' } };
   const drawn = { settings: null, faults: [], triggers: [trigger], requiresFaults: true };
 
   it.each<[string, object]>([

@@ -98,8 +98,8 @@ describe('faults from `faults.draw`', () => {
   });
 
   it('may damage disks', () => {
-    const { coverage } = runSeed(define(false, [{ ...crash, kind: 'crash-and-wipe' }]), '1');
-    expect(coverage).toMatchObject({ 'fault/crash-and-wipe': 1 });
+    const { coverage } = runSeed(define(false, [{ ...crash, kind: 'wipe-disk' }]), '1');
+    expect(coverage).toMatchObject({ 'fault/wipe-disk': 1 });
   });
 
   it('prevent the shrinker from removing nodes', () => {

@@ -108,7 +108,13 @@ describe('a trigger', () => {
       on: { one() {} },
       timers: { announce: (_state, node) => node.sendToPeers({ type: 'one' }) },
     });
-    const trigger = { when: 'sends:one', nodes: [0], fault: { kind: 'restart', nodes: ['it'] }, isOptional: true };
+    const trigger = {
+      when: 'sends:one',
+      nodes: [0],
+      fault: { kind: 'crash', nodes: ['it'] },
+      lastsMicros: 1,
+      isOptional: true,
+    };
     const draw = () => ({ settings: null, faults: [], triggers: [trigger as Trigger] });
     const scenario = defineScenario({ name: 'loop', nodes: { n: [2, announcer] }, duration: '2s', faults: { draw } });
     expect(runSeed(scenario, '0').faultsFired).toHaveLength(2_000);

@@ -61,7 +61,8 @@ function drawFaults(streams: RandomStreams): Fault[] {
     const where = { nodes: [0], at: random.int(0, 2_900) * MILLISECOND };
     if (random.int(0, 2) === 0)
       return { kind: 'call-fault', call: 'write /data/node/files/*', action: 'cut-write', until: 3 * SECOND, ...where };
-    return { kind: 'restart', survives: random.pick(['nothing', 'prefix', 'prefix', 'metadata', 'subset']), ...where };
+    const survives = random.pick(['nothing', 'prefix', 'prefix', 'metadata', 'subset'] as const);
+    return { kind: 'crash', survives, until: where.at + 1, ...where };
   });
   return random.int(0, 9) === 0 ? [...faults, KILL_IN_REPLACE] : faults;
 }

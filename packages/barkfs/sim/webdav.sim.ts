@@ -35,8 +35,6 @@ export default defineScenario({
     timeouts: ['1s', '2s', '5s'],
     kinds: [
       'crash',
-      'correlated-crash',
-      'restart',
       'kill',
       'pause',
       'disk-full',

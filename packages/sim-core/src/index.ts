@@ -76,6 +76,7 @@ export {
 } from './values/fault-data.ts';
 export type { ProgramFaultKind } from './faults/program-faults.ts';
 export { USUAL_GRACE } from './faults/kinds/deploy.ts';
+export { ORIGINAL_VERSION } from './engine/world-spec.ts';
 export { canAffect, stopsCaller, type Call, type CallAction, type Interference } from './values/calls.ts';
 export type { CallFault } from './engine/faults/call-interceptor.ts';
 export type { FaultBudget } from './engine/faults/fault-budget.ts';

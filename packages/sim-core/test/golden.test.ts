@@ -17,7 +17,7 @@ const nodeFaults: readonly Fault[] = [
   { kind: 'slow-disk', at: 100_000, until: 400_000, nodes: [4], extraMicros: 10_000 },
   { kind: 'clock-drift', at: 100_000, until: 1_500_000, nodes: [0, 3], driftPpm: 100_000 },
   { kind: 'bit-rot', at: 700_000, node: 1, cellPrefix: '' },
-  { kind: 'wipe-disk', at: 400_000, nodes: [2] },
+  { kind: 'wipe-disk', at: 400_000, until: 500_000, nodes: [2] },
 ];
 const linkFaults: readonly Fault[] = [
   {

@@ -1,6 +1,5 @@
 /** Picks which unsynced writes survive each of a run's random power losses. */
 import {
-  findFaultDefinition,
   type Fault,
   type NodeId,
   type Plan,
@@ -77,7 +76,5 @@ function undecidedVictims(fault: Fault | TriggeredFault): readonly Target[] {
     if (fault.action === 'crash-callee') return fault.callees!;
     return fault.action === 'crash' ? fault.nodes : [];
   }
-  const canLosePower = findFaultDefinition(fault.kind)?.fields.some(({ name }) => name === 'survives') === true;
-  const { nodes, loss = 'power' } = fault as { nodes: readonly Target[]; loss?: string };
-  return canLosePower && loss === 'power' ? nodes : [];
+  return fault.kind === 'crash' ? fault.nodes : [];
 }

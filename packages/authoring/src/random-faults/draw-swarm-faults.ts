@@ -73,7 +73,7 @@ const MIN_LENGTH_MICROS: Micros = 100 * MILLISECOND;
  *     endMicros: 6 * SECOND,
  *     decisiveMicros: [150 * MILLISECOND],
  *     trustsMonotonicClocks: false,
- *     exceptions: { crash: { frequency: 'often' }, 'restart-as': false, 'slow-service': false, 'lost-workers': false },
+ *     exceptions: { crash: { frequency: 'often' }, 'sync-lies': false },
  *   });
  */
 export function drawSwarmFaults(streams: RandomStreams, options: SwarmOptions): Fault[] {

@@ -22,7 +22,8 @@ import {
  * import { drawsTriggers, type FaultOptions } from 'barksim/protocols';
  *
  * const draw: FaultOptions['draw'] = (streams, settings, purpose) => {
- *   const trigger = { when: 'sends:vote', nodes: [0, 1, 2], fault: { kind: 'restart', nodes: ['it'] } } as const;
+ *   const fault = { kind: 'crash', nodes: ['it'] } as const;
+ *   const trigger = { when: 'sends:vote', nodes: [0, 1, 2], fault, lastsMicros: 1 };
  *   return { settings, faults: [], triggers: drawsTriggers(streams.stream('triggers'), purpose) ? [trigger] : [] };
  * };
  */

@@ -44,7 +44,7 @@ export const WITHOUT_SERVICES = '; more are available in scenarios with a nodePr
 const RECOVERY_MICROS: Micros = SECOND;
 
 /** The fault kinds, other than partitions, that can lose messages. */
-const LOSES_MESSAGES: readonly FaultKind[] = ['loss', 'corruption', 'crash', 'kill', 'correlated-crash', 'call-fault'];
+const LOSES_MESSAGES: readonly FaultKind[] = ['loss', 'corruption', 'crash', 'kill', 'call-fault'];
 
 /** The parts of an extension that affect how faults are drawn. */
 export interface FaultExtension {

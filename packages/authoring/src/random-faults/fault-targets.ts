@@ -4,9 +4,6 @@ import type { SwarmCluster } from './kinds/drawing.ts';
 
 /** The facts about a cluster that are needed to draw its faults. */
 export interface FaultTargets extends Omit<SwarmCluster, 'trustsMonotonicClocks'> {
-  readonly versions: readonly string[];
-  /** Whether nodes limit how many messages they process. */
-  readonly hasCapacity: boolean;
   /** The nodes in each group. */
   readonly groups: Readonly<Record<string, readonly NodeId[]>>;
   /** Sets of nodes that can take over from each other. Each set includes at least one node from `servers`. */

@@ -67,9 +67,9 @@ function exceptionFor(
   scenario: SwarmScenario,
 ): SwarmException | false {
   const { allowed, profile, targeter } = scenario;
-  const { servers, groups, versions, hasCapacity } = targets;
+  const { servers, groups } = targets;
   const kind = definition.kind as FaultKind;
-  if (!isInSwarm(kind, targets, scenario) || (kind === 'restart-as' && versions.length === 0)) return false;
+  if (!isInSwarm(kind, targets, scenario)) return false;
   const supporting = servers.filter((id) => supportsFault(targets, id, kind));
   if (supporting.length === 0) return false;
   const writers = profile.diskUsers.flatMap((group) => groups[group] ?? []).filter((id) => supporting.includes(id));
@@ -78,7 +78,6 @@ function exceptionFor(
     kind === 'call-fault' ? { draw: ({ random, at }) => targeter!.drawOne(random, at) } : {};
   if (allowed.namesKinds || allowed.isDefault) return { ...usual, frequency: 'often', servers: supporting };
   // The scenario asked for all kinds, so only skip the ones that can't apply to it.
-  if (kind === 'slow-service' || kind === 'lost-workers') return hasCapacity && usual;
   if (definition.damagesDurable === true && allowed.mostDamaged(servers) === 0) return false;
   return definition.family === 'disks' ? { servers: writers } : usual;
 }

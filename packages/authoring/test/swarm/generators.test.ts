@@ -69,6 +69,29 @@ it('late copies of messages arrive before the faults end', () => {
   ).toEqual([]);
 });
 
+describe.each(['crash', 'kill'] as const)('a random %s', (kind) => {
+  it('can be a quick restart, a boot loop, or several outages that end together', () => {
+    const draws = drawMany(kind);
+    const pairs = draws.filter((faults) => faults.length > 1);
+    expect(draws.some(([{ at, until }]) => until === at + 1)).toBe(true);
+    expect(pairs.some(([first, second]) => first.nodes === second.nodes && first.until < second.at)).toBe(true);
+    expect(pairs.some(([first, second]) => first.at !== second.at && first.until === second.until)).toBe(true);
+  });
+
+  it('is a single outage if nodes are slow to boot', () => {
+    expect(drawMany(kind, { nodeKinds: [{ eventCost: 50 }] }).filter((faults) => faults.length > 1)).toEqual([]);
+  });
+});
+
+it.each(['crash', 'kill', 'loss', 'partial-partition'] as const)(
+  '%s only draws its own kind, within its time',
+  (kind) => {
+    const faults = drawMany(kind, { versions: ['next'] }).flat();
+    const isInTime = ({ at, until }: any): boolean => SECOND <= at && at < until && until <= 3 * SECOND;
+    expect(faults.filter((fault) => fault.kind !== kind || !isInTime(fault))).toEqual([]);
+  },
+);
+
 const END_MICROS = 3 * SECOND;
 const RECOVERY_MICROS = 100 * MILLISECOND;
 
@@ -96,8 +119,18 @@ it('disk errors fit into a run that is too short for a restart', () => {
   expect(faults.filter((fault) => fault.at < 0 || ('until' in fault && fault.until! <= fault.at))).toEqual([]);
 });
 
-it('restart-as is not drawn if there is no version to start', () => {
-  expect(faultsDrawn('restart-as')).toEqual([]);
+it('a kill only switches versions if there are any, and then rolls back', () => {
+  expect(faultsDrawn('kill').filter((fault) => 'version' in fault)).toEqual([]);
+  expect(drawMany('kill', { versions: ['next'] }).find(([fault]) => 'version' in fault)).toMatchObject([
+    { version: 'next', at: SECOND },
+    { version: 'original', until: 3 * SECOND },
+  ]);
+});
+
+it('a slow node only gets a longer service time if the servers have a capacity', () => {
+  const isScaled = (hasCapacity: boolean): boolean =>
+    drawMany('slow-node', { hasCapacity }).some(([fault]) => 'percent' in fault);
+  expect([isScaled(false), isScaled(true)]).toEqual([false, true]);
 });
 
 function worldWith(faults: readonly Fault[], limits: readonly ImpairmentLimit[]): World {
@@ -112,14 +145,12 @@ function worldWith(faults: readonly Fault[], limits: readonly ImpairmentLimit[])
   return world;
 }
 
-/** Returns random faults of every kind that doesn't require node capacity or versions. */
+/** Returns random faults of every kind that applies to state machines. */
 function drawFaults(seed: number): Fault[] {
   const random = new SeededStreams(`${seed}`).stream('faults');
   const servers = [0, 1, 2, 3, 4];
   const cluster = { nodeCount: 5, servers, roles: [], endMicros: END_MICROS, trustsMonotonicClocks: false };
-  const kinds = BUILT_IN_KINDS.filter(
-    ({ kind, family, needs }) => family !== 'load' && kind !== 'restart-as' && needs === undefined,
-  );
+  const kinds = BUILT_IN_KINDS.filter(({ needs }) => needs === undefined);
   return Array.from({ length: 12 }, () => {
     const at = random.int(0, 2 * SECOND);
     const until = at + random.int(MILLISECOND, SECOND / 2);

@@ -66,11 +66,8 @@ export const SCENARIO_OPTIONS = {
 type ProgramArguments = Partial<InferredOptionTypes<typeof PROGRAM_OPTIONS>>;
 type ScenarioArguments = Partial<InferredOptionTypes<typeof SCENARIO_OPTIONS>>;
 
-/** Faults that `--faults` rejects, because they need `versions` or `capacity`, which only a scenario file can set. */
-const UNAVAILABLE_FAULTS = ['restart-as', 'slow-service', 'lost-workers'];
-
 function asFaultKinds(typed: string): FaultKind[] {
-  const available = ALL_FAULTS.map(({ kind }) => kind).filter((kind) => !UNAVAILABLE_FAULTS.includes(kind));
+  const available = ALL_FAULTS.map(({ kind }) => kind);
   const kinds = typed === 'none' ? [] : typed.split(',');
   const unknown = kinds.find((kind) => !available.includes(kind));
   if (unknown !== undefined) throw unknownName('--faults kind', unknown, available);

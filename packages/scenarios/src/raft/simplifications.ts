@@ -124,7 +124,7 @@ function withoutCapacity(
   { capacity: _capacity, ...settings }: RaftSettings,
   { faults }: Plan,
 ): RaftSettings | undefined {
-  return faults.some(({ kind }) => kind === 'slow-service' || kind === 'lost-workers') ? undefined : settings;
+  return faults.some((fault) => fault.kind === 'slow-node' && fault.percent !== undefined) ? undefined : settings;
 }
 
 function withoutOperator(removed: number): RaftChange {

@@ -124,7 +124,7 @@ describe.each<BarkfsOptions['consistency']>(['paper', 'strict'])('with %s reads'
 
   it('a replica that heals while it is cut off supplies the block that the master gave up on', () => {
     // Replaying its log at boot overwrites the corrupt block.
-    const restart: Fault = { kind: 'restart', nodes: [3], at: 2_400 * MILLISECOND };
+    const restart: Fault = { kind: 'crash', nodes: [3], at: 2_400 * MILLISECOND, until: 2_400 * MILLISECOND + 1 };
     const window = { at: 2_200 * MILLISECOND, until: 5 * SECOND };
     const partition: Fault = { kind: 'partition', groups: [[0], [2, 3]], ...window };
     const steps = [...SERVERS.map(verify), waitUntil(4 * SECOND), read(BLOCK_BYTES, 4), waitUntil(6 * SECOND), read()];
@@ -145,7 +145,7 @@ describe.each<BarkfsOptions['consistency']>(['paper', 'strict'])('with %s reads'
   });
 
   it('a client reads a repaired block, even if its cached location says that the block is lost', () => {
-    const restart: Fault = { kind: 'restart', nodes: [3], at: 3_050 * MILLISECOND };
+    const restart: Fault = { kind: 'crash', nodes: [3], at: 3_050 * MILLISECOND, until: 3_050 * MILLISECOND + 1 };
     const steps = [
       ...SERVERS.map(verify),
       waitUntil(3 * SECOND),
@@ -158,7 +158,7 @@ describe.each<BarkfsOptions['consistency']>(['paper', 'strict'])('with %s reads'
   });
 
   it('a read fails immediately if every disk holding the chunk was replaced', () => {
-    const wipe: Fault = { kind: 'crash-and-wipe', nodes: SERVERS, at: 1_700 * MILLISECOND, until: 1_800 * MILLISECOND };
+    const wipe: Fault = { kind: 'wipe-disk', nodes: SERVERS, at: 1_700 * MILLISECOND, until: 1_800 * MILLISECOND };
     const [operation] = run([], [read()], [wipe]);
     expect(operation!.result).toBe('EIO');
     expect(durationOf(operation!)).toBeLessThan(SECOND);

@@ -248,7 +248,7 @@ it('a file survives if the only server that adopted a fence loses its disk', () 
     ],
     faults: [
       { kind: 'pause', nodes: [2, 3], at: 3 * SECOND, until: 7 * SECOND },
-      { kind: 'crash-and-wipe', nodes: [1], at: 6_900 * MILLISECOND, until: 8 * SECOND },
+      { kind: 'wipe-disk', nodes: [1], at: 6_900 * MILLISECOND, until: 8 * SECOND },
     ],
     settings: {
       chunkServerCount: 3,

@@ -64,7 +64,9 @@ it('a replacement stays committed if all masters restart just before the reply a
       durationMicros: 4 * SECOND,
     });
   const [{ returnedAtMicros }] = run([]).operations[0] as [OperationRecord];
-  const { operations, report } = run([{ kind: 'restart', nodes: [0, 1, 2], at: returnedAtMicros - 1 }]);
+  const { operations, report } = run([
+    { kind: 'crash', nodes: [0, 1, 2], at: returnedAtMicros - 1, until: returnedAtMicros },
+  ]);
   expect(operations[0]).toMatchObject([{ outcome: 'ok', returnedAtMicros }]);
   expect(report.violations).toEqual([]);
 });

@@ -405,7 +405,7 @@ describe('harm in BarkFS', () => {
 it("doesn't excuse EIO for an intact chunk just because a server with a faulty disk has restarted", () => {
   const faults: Fault[] = [
     { kind: 'bit-rot', node: 1, filePrefix: 'none', at: SECOND },
-    { kind: 'restart', nodes: [1], at: 2 * SECOND },
+    { kind: 'crash', nodes: [1], at: 2 * SECOND, until: 2 * SECOND + 1 },
   ];
   const script = [
     perform({ f: 'create', path: '/a' }),

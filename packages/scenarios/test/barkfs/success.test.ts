@@ -46,7 +46,7 @@ describe('the check for success after faults', () => {
     const bounds = { registrationBoundMicros: 5 * SECOND, replicationBoundMicros: 5 * SECOND };
     const { report, operations } = runScripts({
       scripts: [steps],
-      faults: [{ kind: 'crash-and-wipe', nodes: [1, 2, 3], at: 2 * SECOND, until: 3 * SECOND }],
+      faults: [{ kind: 'wipe-disk', nodes: [1, 2, 3], at: 2 * SECOND, until: 3 * SECOND }],
       settings: { chunkServerCount: 3, quietFromMicros: 3 * SECOND, ...bounds, lastOperationsBoundMicros: 5 * SECOND },
     });
     expect(report.violations).toEqual([]);

@@ -25,6 +25,6 @@ function violationAfter(scenario: Scenario, fault: Fault): string | undefined {
 
 it('a node may only retire after a disk fault', () => {
   const window = { nodes: [0], at: SECOND, until: SECOND + 1_000 };
-  expect(violationAfter(raftSteady, { kind: 'crash-and-wipe', ...window })).toBeUndefined();
+  expect(violationAfter(raftSteady, { kind: 'wipe-disk', ...window })).toBeUndefined();
   expect(violationAfter(forgetful, { kind: 'crash', ...window })).toBe('raft/losses-have-cause');
 });

@@ -28,11 +28,7 @@ export interface Recipe extends Pick<ProcessOptions, 'onError'>, Pick<NodeKind, 
 const SUPPORTED_DISK_FAULTS = ['sync-lies', 'slow-disk'];
 const DISK_FAULTS = FAULT_DEFINITIONS.filter(({ family }) => family === 'disks').map(({ kind }) => kind);
 /** Faults that can't be applied, because a real server uses real files and resolves names through `/etc/hosts`. */
-const UNSUPPORTED_FAULTS = [
-  ...DISK_FAULTS.filter((kind) => !SUPPORTED_DISK_FAULTS.includes(kind)),
-  'crash-and-wipe',
-  'dns-failure',
-];
+const UNSUPPORTED_FAULTS = [...DISK_FAULTS.filter((kind) => !SUPPORTED_DISK_FAULTS.includes(kind)), 'dns-failure'];
 
 /** Faults that only the user's own programs support, because only they have storage code to test. */
 const STORAGE_FAULTS = ['bit-rot', 'disk-full', 'read-errors', 'write-errors'];

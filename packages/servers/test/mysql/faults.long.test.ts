@@ -9,7 +9,7 @@ beforeEach(needMysql);
 const DURING = { nodes: [0], at: SECOND, until: 2 * SECOND };
 
 it.each<Fault>([
-  { kind: 'restart', nodes: [0], at: SECOND },
+  { kind: 'crash', nodes: [0], at: SECOND, until: SECOND + 1 },
   { kind: 'deploy', ...DURING },
   { kind: 'terminated-sessions', nodes: [0], at: SECOND },
 ])('keeps what was committed, and rolls back the rest: $kind', async (fault) => {

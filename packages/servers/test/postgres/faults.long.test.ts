@@ -14,7 +14,7 @@ const sleepUntil = (millis: number): string => `await sleep(${millis} - performa
 
 it.each<[Fault, RegExp]>([
   [{ kind: 'crash', ...DURING }, /^ECONNRESET$/],
-  [{ kind: 'restart', ...AT_ONCE }, /^ECONNRESET$/],
+  [{ kind: 'crash', ...AT_ONCE, until: SECOND + 1 }, /^ECONNRESET$/],
   [{ kind: 'deploy', ...DURING }, /^57P01$/],
   [{ kind: 'terminated-sessions', ...AT_ONCE }, /^57P01$/],
 ])('keeps what was committed, and rolls back the rest: %j', async (fault, error) => {

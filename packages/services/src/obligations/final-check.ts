@@ -68,6 +68,6 @@ function withWipe({ plan, tested }: RunReport): Plan {
   // The last node is the test process.
   const nodes = [...Object.values(tested.nodes).flatMap(Object.keys).keys()].slice(0, -1);
   const at = Math.max(0, plan.faultsEndMicros! - 2 * MILLISECOND);
-  const wipe = { kind: 'crash-and-wipe', nodes, at, until: at + MILLISECOND } as const;
+  const wipe = { kind: 'wipe-disk', nodes, at, until: at + MILLISECOND } as const;
   return { ...plan, drawsNoFaults: false, faults: [wipe], workload: { ...plan.workload!, isWiped: true } };
 }

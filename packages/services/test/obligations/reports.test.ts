@@ -192,7 +192,7 @@ describe('a final check', () => {
   it('runs after all other nodes are wiped at the end of the fault period', () => {
     const runAgain = vi.fn<(options: object) => any>(() => reportOf());
     findBlindChecks({} as never, reportOf({ tested: { finalCheckReads: 1 } }), runAgain);
-    const faults = [{ kind: 'crash-and-wipe', nodes: [0, 1], at: 4_998_000, until: 4_999_000 }];
+    const faults = [{ kind: 'wipe-disk', nodes: [0, 1], at: 4_998_000, until: 4_999_000 }];
     expect(runAgain.mock.calls).toMatchObject([[{ plan: { faults }, untilMicros: 20 * SECOND, maxEvents: 1_000 }]]);
   });
 });

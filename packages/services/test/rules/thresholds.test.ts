@@ -194,7 +194,7 @@ describe('process/recovers', () => {
     [{ kind: 'pause' }, false],
     [{ kind: 'terminated-sessions' }, true],
     [{ kind: 'clock-correction' }, true],
-    [{ kind: 'crash-and-wipe', until: 5 }, false],
+    [{ kind: 'wipe-disk', until: 5 }, false],
   ])('applies after %o if faults end at 10: %s', (fault, applies) => {
     const plan = { faults: [{ nodes: [0], at: 1, ...fault }] };
     expect(canRecover({ plan, faultsEnd: true, faultsEndMicros: 10 } as never)).toBe(applies);

@@ -55,7 +55,7 @@ export interface NodeSpec {
   readonly restart?: RestartPolicy;
   /** The node's processing capacity. By default it is unlimited, so each message is handled on arrival. */
   readonly capacity?: CapacityOptions;
-  /** Named versions that a `restart-as` fault can start, to simulate rolling upgrades. */
+  /** Named versions that a `kill` or `deploy` fault can start, to simulate rolling upgrades. */
   readonly versions?: Readonly<Record<string, ProgramVersion>>;
   /** Returns a value that changes with the node's role, term or session. `late-delivery` faults wait for a change. */
   readonly epoch?: (state: any) => number | string;
@@ -103,3 +103,6 @@ export interface Reseed {
   readonly atMicros: Micros;
   readonly seed: string;
 }
+
+/** The name by which a fault switches a node back to the program and options that it started the run with. */
+export const ORIGINAL_VERSION = 'original';

@@ -60,7 +60,7 @@ const client: AnyProgram = {
 };
 
 const CLIENTS = 70;
-const TRIGGER: Fault = { kind: 'slow-service', at: 5 * SECOND, until: 6 * SECOND, nodes: [0], percent: 400 };
+const TRIGGER: Fault = { kind: 'slow-node', at: 5 * SECOND, until: 6 * SECOND, nodes: [0], percent: 400 };
 
 /** A server with a capacity of 1,000 requests per second, and clients that send 700. */
 function overload(backsOff: boolean, faults: readonly Fault[]): Scenario {

@@ -117,9 +117,7 @@ describe("a fault that targets a state machine's disk", () => {
   });
 });
 
-it.each<Fault>([
-  { ...onPing, action: 'kill', survives: 'subset' },
-  { kind: 'restart', nodes: [0], at: 0, loss: 'process', survives: 'subset' },
-])("refuses `survives` on a $kind that doesn't cut the power", (fault) => {
+it("refuses `survives` on an action that doesn't cut the power", () => {
+  const fault: Fault = { ...onPing, action: 'kill', survives: 'subset' };
   expect(() => worldOf({ faults: [fault] })).toThrow("doesn't cut the power: remove `survives`");
 });

@@ -150,10 +150,10 @@ describe('bit rot', () => {
 });
 
 describe('wiping a disk', () => {
-  it('erases logs and cells, so that a crashed node boots with an empty disk', () => {
+  it('erases logs and cells, so that the node boots with an empty disk', () => {
     const world = worldWith([
-      { kind: 'crash', at: 5_000, until: 7_000, nodes: [0, 1] },
-      { kind: 'wipe-disk', at: 6_000, nodes: [0] },
+      { kind: 'crash', at: 5_000, until: 7_000, nodes: [1] },
+      { kind: 'wipe-disk', at: 5_000, until: 7_000, nodes: [0] },
     ]);
     for (const node of [0, 1]) {
       const { disk } = hostOf(world, node);

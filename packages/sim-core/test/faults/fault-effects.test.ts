@@ -13,10 +13,7 @@ describe('coverage counts the effects of each fault', () => {
   it.each<Fault>([
     { kind: 'crash', nodes: [1], ...WINDOW },
     { kind: 'kill', nodes: [1], ...WINDOW },
-    { kind: 'restart', nodes: [1], at: 100_000 },
-    { kind: 'correlated-crash', nodes: [1, 2], spreadMicros: 10_000, ...WINDOW },
-    { kind: 'boot-loop', nodes: [1], crashes: 2, upMicros: 10_000, downMicros: 10_000, ...WINDOW },
-    { kind: 'crash-and-wipe', nodes: [1], ...WINDOW },
+    { kind: 'wipe-disk', nodes: [1], ...WINDOW },
     { kind: 'pause', nodes: [1], ...WINDOW },
     { kind: 'slow-node', nodes: [1], handlerMicros: 100, ...WINDOW },
     { kind: 'clock-drift', nodes: [1], driftPpm: 1_000, ...WINDOW },

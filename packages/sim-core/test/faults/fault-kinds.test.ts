@@ -47,11 +47,6 @@ const towardsSecond = (world: World): unknown => delays(world, 0, 1);
 
 /** Kinds that have their own tests. */
 const SHOWN_ELSEWHERE: readonly string[] = [
-  // process-faults.test.ts
-  'restart',
-  'correlated-crash',
-  'boot-loop',
-  'restart-as',
   // call-faults.test.ts and crash-points.test.ts
   'call-fault',
   // In `processes`: network.test.ts
@@ -66,9 +61,6 @@ const SHOWN_ELSEWHERE: readonly string[] = [
   // In `services`: dates.long.test.ts
   'clock-correction',
   'start-date',
-  // capacity.test.ts
-  'slow-service',
-  'lost-workers',
 ];
 
 /** Healthy links have a delay of 100 microseconds, and healthy disks sync in 1,000. */
@@ -79,7 +71,6 @@ const demonstrations: Record<string, Demonstration> = {
   'partial-partition': { fault: { pairs: [[0, 1]] }, measure: threeWays, healthy: [1, 1, 1], faulty: [0, 1, 1] },
   crash: { fault: { nodes: [1] }, measure: towardsSecond, healthy: [100], faulty: [] },
   kill: { fault: { nodes: [1] }, measure: towardsSecond, healthy: [100], faulty: [] },
-  'crash-and-wipe': { fault: { nodes: [1] }, measure: towardsSecond, healthy: [100], faulty: [] },
   'gray-failure': { fault: { nodes: [1] }, measure: towardsSecond, healthy: [100], faulty: [] },
   'slow-node': { fault: { nodes: [1], handlerMicros: 700 }, measure: towardsSecond, healthy: [100], faulty: [800] },
   pause: { fault: { nodes: [1] }, measure: towardsSecond, healthy: [100], faulty: [] },

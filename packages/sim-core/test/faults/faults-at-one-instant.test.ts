@@ -94,27 +94,15 @@ describe('two simultaneous faults of the same kind on one node', () => {
     expect(world.results.tally.coverage.get('effect/rollback-disk')).toBe(2);
   });
 
-  it('must both end before the node reboots, even if they crash it at different times', () => {
+  it('must both end before the node reboots', () => {
     const world = worldWith([
-      { kind: 'correlated-crash', at: AT, until: 10_000, nodes: [0], spreadMicros: 0 },
-      { kind: 'correlated-crash', at: AT, until: 20_000, nodes: [0], spreadMicros: 0 },
+      { kind: 'crash', at: AT, until: 10_000, nodes: [0] },
+      { kind: 'crash', at: AT, until: 20_000, nodes: [0] },
     ]);
     expect([AT - 1, AT, 10_000, 19_999, 20_000].map((at) => isUp(world, at))).toEqual([
       true,
       false,
       false,
-      false,
-      true,
-    ]);
-    const loops = worldWith([
-      { kind: 'boot-loop', at: AT, nodes: [0], crashes: 2, upMicros: 1_000, downMicros: 2_000 },
-      { kind: 'boot-loop', at: AT, until: 6_000, nodes: [0], crashes: 1, upMicros: 1, downMicros: 1_000_000 },
-    ]);
-    expect([AT, 6_000, 6_999, 7_000, 8_000, 10_000].map((at) => isUp(loops, at))).toEqual([
-      false,
-      false,
-      false,
-      true,
       false,
       true,
     ]);

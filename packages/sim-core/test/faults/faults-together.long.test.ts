@@ -63,12 +63,11 @@ function conditions(world: World): object {
   return {
     active: world.faults.core === null ? world.faults.active : [],
     links: linksOf(world).map(linkAsItIs),
-    nodes: world.nodes.map(({ pauseCount, downFor, stuckRequests, version, work, disk, clock }) => ({
+    nodes: world.nodes.map(({ pauseCount, stuckRequests, version, work, disk, clock }) => ({
       pauseCount,
-      downFor,
       stuckRequests,
       version,
-      work: [work.slowMicros, work.servicePercent, work.lostWorkers],
+      work: [work.slowMicros, work.servicePercent],
       disk: [disk.extraSyncMicros, disk.conditions, disk.syncTimer.save().held, disk.syncTimer.save().stalledSince],
       clock: [clock.driftPpm, clock.wallOffsetMicros],
     })),

@@ -70,12 +70,12 @@ describe('a killed process whose machine writes back the page cache', () => {
   });
 });
 
-describe('a restart', () => {
+describe('an outage of one microsecond', () => {
   it.each([
-    ['process', 7],
-    ['power', undefined],
-  ] as const)('with loss: %s reboots the node immediately', (loss, value) => {
-    const world = worldWith([{ kind: 'restart', at: 5_000, nodes: [1], loss }]);
+    ['kill', 7],
+    ['crash', undefined],
+  ] as const)('(%s) restarts the node before others can notice', (kind, value) => {
+    const world = worldWith([{ kind, at: 5_000, until: 5_001, nodes: [1] }]);
     sendAt(world, 4_500, 'arrives after it');
     world.runUntil(4_999);
     hostOf(world, 1).disk.cell('term').write(7);
@@ -86,76 +86,9 @@ describe('a restart', () => {
   });
 });
 
-describe('a correlated crash', () => {
-  const fault = { kind: 'correlated-crash', at: 5_000, until: 50_000, nodes: [0, 1, 2], spreadMicros: 20_000 } as const;
-
-  /** Returns when each node crashes and boots. */
-  function outages(seed: string, ...faults: Fault[]): number[][] {
-    const world = worldOf({ link, faults }, seed);
-    const edges: number[][] = [[], [], []];
-    while (world.step(200_000)) {
-      for (const [node, times] of edges.entries())
-        if (world.view.isUp(node) === (times.length % 2 === 1)) times.push(world.nowMicros);
-    }
-    return edges;
-  }
-
-  it('crashes the nodes at different times within the spread, and reboots them all when it ends', () => {
-    const seen = Array.from({ length: 40 }, (_, seed) => outages(String(seed), fault));
-    const downs = seen.flat().map(([down]) => down as number);
-    expect(seen.flat().every((edges) => edges.length === 2 && edges[1] === 50_000)).toBe(true);
-    expect(Math.min(...downs)).toBeGreaterThanOrEqual(5_000);
-    expect(Math.max(...downs)).toBeLessThanOrEqual(25_000);
-    expect(Math.max(...downs) - Math.min(...downs)).toBeGreaterThan(15_000);
-    expect(outages('7', fault)).toEqual(seen[7]);
-  });
-
-  it('crashes no nodes after it ends, and crashes them all together if the spread is 0', () => {
-    const cut = outages('7', { ...fault, until: 15_000 });
-    const full = outages('7', fault);
-    expect(cut).toEqual(full.map(([down]) => ((down as number) < 15_000 ? [down, 15_000] : [])));
-    expect(outages('7', { ...fault, spreadMicros: 0 })).toEqual([
-      [5_000, 50_000],
-      [5_000, 50_000],
-      [5_000, 50_000],
-    ]);
-  });
-});
-
-describe('a boot loop', () => {
-  const fault = { kind: 'boot-loop', at: 10_000, nodes: [1], crashes: 3, upMicros: 1_000, downMicros: 4_000 } as const;
-  const upAt = (world: World, instants: readonly number[]): boolean[] =>
-    instants.map((at) => {
-      world.runUntil(at);
-      return world.view.isUp(1);
-    });
-
-  it('crashes the node the given number of times, each time after a boot', () => {
-    const world = worldWith([fault]);
-    expect(
-      upAt(world, [9_999, 10_000, 13_999, 14_000, 14_999, 15_000, 19_000, 20_000, 23_999, 24_000, 90_000]),
-    ).toEqual([true, false, false, true, true, false, true, false, false, true, true]);
-    expect(world.view.bootCountOf(1)).toBe(4);
-  });
-
-  it('leaves the node up when it ends', () => {
-    const whileDown = worldWith([{ ...fault, until: 12_000 }]);
-    expect(upAt(whileDown, [11_999, 12_000, 15_000, 90_000])).toEqual([false, true, true, true]);
-    expect(whileDown.view.bootCountOf(1)).toBe(2);
-    const whileUp = worldWith([{ ...fault, until: 14_500 }]);
-    expect(upAt(whileUp, [14_499, 14_500, 15_000, 90_000])).toEqual([true, true, true, true]);
-    expect(whileUp.view.bootCountOf(1)).toBe(2);
-  });
-
-  it('does not boot a node while another fault keeps it down', () => {
-    const world = worldWith([fault, { kind: 'crash', at: 12_000, until: 16_000, nodes: [1] }]);
-    expect(upAt(world, [14_500, 15_500, 16_000, 18_999, 19_000])).toEqual([false, false, false, false, true]);
-  });
-});
-
 describe('a crash that wipes the disk', () => {
   it('boots the node with the same name and an empty disk', () => {
-    const world = worldWith([{ kind: 'crash-and-wipe', at: 5_000, until: 6_000, nodes: [1] }]);
+    const world = worldWith([{ kind: 'wipe-disk', at: 5_000, until: 6_000, nodes: [1] }]);
     hostOf(world, 1).disk.cell('term').write(7);
     hostOf(world, 1).disk.sync();
     world.runUntil(4_000);
@@ -169,7 +102,7 @@ describe('a crash that wipes the disk', () => {
   });
 });
 
-describe('a restart as another version', () => {
+describe('a kill with a version', () => {
   const versions = {
     next: { program: { ...inbox(), kind: 'inbox-2' } },
     last: {
@@ -183,16 +116,16 @@ describe('a restart as another version', () => {
     return world.view.kindOf(1);
   };
 
-  it('keeps the new version across crashes, and restores the old one when it ends', () => {
+  it('keeps the new version across crashes, until another fault restores the original', () => {
     const world = worldWith(
       [
-        { kind: 'restart-as', at: 5_000, until: 20_000, nodes: [1], version: 'next', loss: 'process' },
+        { kind: 'kill', at: 5_000, until: 5_001, nodes: [1], version: 'next' },
         { kind: 'crash', at: 8_000, until: 9_000, nodes: [1] },
+        { kind: 'kill', at: 19_999, until: 20_000, nodes: [1], version: 'original' },
       ],
       setup,
     );
-    hostOf(world, 1).disk.cell('term').write(7);
-    expect([4_999, 5_000, 10_000, 19_999, 20_000].map((at) => kindAt(world, at))).toEqual([
+    expect([4_999, 5_001, 10_000, 19_998, 20_000].map((at) => kindAt(world, at))).toEqual([
       'inbox',
       'inbox-2',
       'inbox-2',
@@ -203,25 +136,20 @@ describe('a restart as another version', () => {
     expect(world.view.kindOf(0)).toBe('inbox');
   });
 
-  it('ends independently of others; the last one to start determines the version', () => {
+  it('boots the version of the fault that ends last, if several overlap', () => {
     const world = worldWith(
       [
-        { kind: 'restart-as', at: 5_000, until: 20_000, nodes: [1], version: 'next' },
-        { kind: 'restart-as', at: 10_000, until: 30_000, nodes: [1], version: 'last' },
+        { kind: 'kill', at: 5_000, until: 30_000, nodes: [1], version: 'last' },
+        { kind: 'kill', at: 10_000, until: 20_000, nodes: [1], version: 'next' },
       ],
       setup,
     );
-    expect([6_000, 11_000, 21_000, 31_000].map((at) => kindAt(world, at))).toEqual([
-      'inbox-2',
-      'inbox-3',
-      'inbox-3',
-      'inbox',
-    ]);
+    expect([kindAt(world, 31_000), world.view.bootCountOf(1)]).toEqual(['inbox-3', 2]);
   });
 
   it('is rejected if the node has no such version', () => {
     const of = (node: number, version: string) => (): unknown =>
-      worldWith([{ kind: 'restart-as', at: 1, nodes: [node], version }], setup);
+      worldWith([{ kind: 'kill', at: 1, nodes: [node], version }], setup);
     expect(of(1, 'first')).toThrow("plan.faults[0].version is 'first', but n2 only has these versions: next, last");
     expect(of(0, 'next')).toThrow("plan.faults[0].version is 'next', but n1 has no versions");
   });

@@ -76,7 +76,7 @@ describe('a fault kind added by an extension', () => {
 
   it('is sorted by family and name, regardless of declaration order', () => {
     const kinds = [...faultKindsOf({ extension }).keys()];
-    expect(kinds.slice(-4)).toEqual(['lightning', 'lost-workers', 'rain', 'slow-service']);
+    expect(kinds.slice(-2)).toEqual(['lightning', 'rain']);
     expect(kinds.filter((kind) => kind !== 'rain' && kind !== 'lightning')).toEqual(FAULT_KINDS);
   });
 });

@@ -5,16 +5,7 @@ import { ringScenario } from '../support/ring.ts';
 const FAULTS: readonly Fault[] = [
   { kind: 'crash', at: 300_000, until: 450_000, nodes: [2] },
   { kind: 'isolation', at: 400_000, until: 900_000, nodes: [1] },
-  {
-    kind: 'boot-loop',
-    at: 500_000,
-    until: 1_100_000,
-    nodes: [3],
-    crashes: 5,
-    upMicros: 50_000,
-    downMicros: 20_000,
-    loss: 'power',
-  },
+  { kind: 'kill', at: 500_000, until: 1_100_000, nodes: [3] },
   { kind: 'crash', at: 1_200_000, until: 1_300_000, nodes: [0] },
 ];
 const scenario = ringScenario({ tokens: 16, faults: FAULTS });

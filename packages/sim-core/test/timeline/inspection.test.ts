@@ -7,7 +7,7 @@ const faults: readonly Fault[] = [
   { kind: 'crash', at: 1_000, nodes: [1] },
   { kind: 'pause', at: 1_000, until: 9_000, nodes: [2] },
   { kind: 'slow-link', at: 500, until: 600, extraMicros: 5 },
-  { kind: 'wipe-disk', at: 700, nodes: [0] },
+  { kind: 'wipe-disk', at: 700, until: 800, nodes: [0] },
   { kind: 'loss', at: 5_000, ppm: 10 },
 ];
 

@@ -66,16 +66,7 @@ export const DISKS: Generators = {
       ];
     },
   },
-  'wipe-disk': {
-    draw(drawing) {
-      const { at, until } = drawing;
-      const nodes = [drawServerId(drawing)];
-      return [
-        { kind: 'crash', nodes, at, until },
-        { kind: 'wipe-disk', nodes, at: at + 1 },
-      ];
-    },
-  },
+  'wipe-disk': { drawFields: (drawing) => ({ nodes: [drawServerId(drawing)] }) },
 };
 
 function drawErrors(drawing: FaultDrawing, ppms: readonly number[]) {

@@ -28,8 +28,10 @@ export interface SwarmCluster {
   readonly trustsMonotonicClocks: boolean;
   /** The kind of each node, by id. Default: state machines. */
   readonly nodeKinds?: readonly NodeKind[];
-  /** The program versions that a `restart-as` fault can switch a node to. Required if that fault is enabled. */
+  /** The program versions that a `kill` fault can restart any server with. Default: none. */
   readonly versions?: readonly string[];
+  /** Whether every server has a `capacity`, whose service time a `slow-node` fault can scale. Default: false. */
+  readonly hasCapacity?: boolean;
   /**
    * The node groups that a `deploy` fault can redeploy, each with the program versions that it can switch to. Default:
    * all servers, as one group.

@@ -1,18 +1,30 @@
 /** Generators for faults that stop a node or slow it down. */
-import { MILLISECOND, USUAL_GRACE, type NodeId, type Target } from '@barksim/sim-core';
-import { drawNode, drawNodes, drawServerId, type FaultDrawing } from './drawing.ts';
+import {
+  MILLISECOND,
+  ORIGINAL_VERSION,
+  USUAL_GRACE,
+  type Fault,
+  type FaultWindow,
+  type NodeId,
+  type Target,
+} from '@barksim/sim-core';
+import { drawNode, drawNodes, drawServerId, repeatWindow, type FaultDrawing } from './drawing.ts';
 import type { Generators } from './generator.ts';
 
 export const PROCESSES: Generators = {
-  crash: { frequency: 'often', drawFields: (drawing) => ({ nodes: drawNodesOrAllServers(drawing) }) },
+  crash: {
+    frequency: 'often',
+    draw: (drawing) => drawOutages(drawing).map((outage) => ({ kind: 'crash', ...outage })),
+  },
   kill: {
-    drawFields(drawing) {
-      const writesBack = drawing.random.chance(300_000) ? { writesBack: true } : {};
-      return { nodes: drawNodesOrAllServers(drawing), ...writesBack };
+    frequency: 'often',
+    draw(drawing) {
+      const { random, cluster } = drawing;
+      if ((cluster.versions?.length ?? 0) > 0 && random.chance(200_000)) return drawUpgrade(drawing);
+      const writesBack = random.chance(300_000) ? { writesBack: true } : {};
+      return drawOutages(drawing).map((outage) => ({ kind: 'kill', ...writesBack, ...outage }));
     },
   },
-  restart: { drawFields: (drawing) => ({ nodes: drawNodesOrAllServers(drawing), loss: drawLoss(drawing) }) },
-  'crash-and-wipe': { drawFields: (drawing) => ({ nodes: [drawServerId(drawing)] }) },
   // Without a profile of the calls, stop a node in the middle of whatever it does next.
   'call-fault': {
     isOptional: true,
@@ -20,33 +32,6 @@ export const PROCESSES: Generators = {
       const nodes = [random.pick([...cluster.roles, ...cluster.servers])];
       const action = random.pick(['kill', 'crash'] as const);
       return { nodes, action, occurrence: random.pick([1, 1, 2, 3, 7]), durationMicros: until - at };
-    },
-  },
-  'correlated-crash': {
-    drawFields(drawing) {
-      const { random, at, until, cluster } = drawing;
-      const nodes = cluster.servers.filter(() => random.chance(700_000));
-      if (nodes.length === 0) nodes.push(...cluster.servers);
-      const spreadMicros = Math.min(random.pick([1, 20, 300]) * MILLISECOND, Math.floor((until - at) / 2));
-      return { nodes, spreadMicros, loss: drawLoss(drawing) };
-    },
-  },
-  'boot-loop': {
-    drawFields(drawing) {
-      const { random } = drawing;
-      const crashes = random.int(2, 8);
-      const upMicros = random.pick([1, 30, 200]) * MILLISECOND;
-      const downMicros = random.pick([1, 30, 200]) * MILLISECOND;
-      const nodes = drawNodes(drawing);
-      return { nodes, crashes, upMicros, downMicros, loss: drawLoss(drawing) };
-    },
-  },
-  'restart-as': {
-    drawFields(drawing) {
-      const { random, cluster } = drawing;
-      const nodes = [drawServerId(drawing)];
-      const version = random.pick(cluster.versions ?? []);
-      return { nodes, version, loss: drawLoss(drawing) };
     },
   },
   deploy: {
@@ -73,7 +58,13 @@ export const PROCESSES: Generators = {
   },
   pause: { frequency: 'often', drawFields: (drawing) => ({ nodes: drawNodes(drawing) }) },
   'slow-node': {
-    drawFields: (drawing) => ({ nodes: drawNodes(drawing), handlerMicros: drawing.random.pick([200, 2_000, 15_000]) }),
+    drawFields(drawing) {
+      const { random, cluster } = drawing;
+      // Work that starts during the fault stays slow, so the slowdown is capped to let it finish before the run ends.
+      if (cluster.hasCapacity === true && random.chance(800_000))
+        return { nodes: drawServerShare(drawing, 400_000), percent: random.pick([200, 500, 2_000]) };
+      return { nodes: drawNodes(drawing), handlerMicros: random.pick([200, 2_000, 15_000]) };
+    },
   },
   'gray-failure': {
     drawFields(drawing) {
@@ -82,22 +73,58 @@ export const PROCESSES: Generators = {
       return { nodes: drawNodes(drawing), ...from, atEnd };
     },
   },
-  'lost-workers': {
-    frequency: 'often',
-    drawFields: (drawing) => ({ nodes: drawLoadedServers(drawing), workers: drawing.random.int(1, 4) }),
-  },
-  // Work that starts during the fault stays slow, so the slowdown is capped to let it finish before the run ends.
-  'slow-service': {
-    frequency: 'often',
-    drawFields(drawing) {
-      const nodes = drawLoadedServers(drawing);
-      return { nodes, percent: drawing.random.pick([200, 500, 2_000]) };
-    },
-  },
 };
 
-function drawLoss({ random }: FaultDrawing): 'process' | 'power' {
-  return random.pick(['process', 'power']);
+interface Outage extends FaultWindow {
+  readonly nodes: readonly Target[];
+}
+
+/** Picks which nodes go down, and when. Hosted programs are slow to boot, so they always get a single outage. */
+function drawOutages(drawing: FaultDrawing): Outage[] {
+  const { random, cluster, at, until } = drawing;
+  const bootsSlowly = cluster.nodeKinds?.some(({ eventCost }) => eventCost > 1) === true;
+  if (!bootsSlowly && random.chance(400_000))
+    return random.pick([drawQuickRestart, drawCorrelatedOutages, drawBootLoop])(drawing);
+  return [{ nodes: drawNodesOrAllServers(drawing), at, until }];
+}
+
+/** The nodes are back before the others can notice (Ongaro, Consensus: Bridging Theory and Practice, 3.8). */
+function drawQuickRestart(drawing: FaultDrawing): Outage[] {
+  return [{ nodes: drawNodesOrAllServers(drawing), at: drawing.at, until: drawing.at + 1 }];
+}
+
+/** Most servers go down in quick succession, and come back together (Ford et al., OSDI 2010). */
+function drawCorrelatedOutages(drawing: FaultDrawing): Outage[] {
+  const { random, at, until } = drawing;
+  const spreadMicros = Math.min(random.pick([1, 20, 300]) * MILLISECOND, Math.floor((until - at) / 2));
+  return drawServerShare(drawing, 700_000).map((node) => ({
+    nodes: [node],
+    at: at + random.int(0, spreadMicros),
+    until,
+  }));
+}
+
+/** The nodes go down repeatedly, each time shortly after they boot (Kubernetes: CrashLoopBackOff). */
+function drawBootLoop(drawing: FaultDrawing): Outage[] {
+  const { random, cluster } = drawing;
+  // A role would move on to another node after the first outage.
+  const nodes = drawNodes({ ...drawing, cluster: { ...cluster, roles: [] } });
+  const lengthMicros = random.pick([1, 30, 200]) * MILLISECOND;
+  const gapMicros = random.pick([1, 30, 200]) * MILLISECOND;
+  return repeatWindow(drawing, { lengthMicros, gapMicros, most: random.int(2, 8) }).map((window) => ({
+    nodes,
+    ...window,
+  }));
+}
+
+/** Restarts a server with another version, and rolls it back at the end, so that each version reads the other's data. */
+function drawUpgrade(drawing: FaultDrawing): Fault[] {
+  const { random, cluster, at, until } = drawing;
+  const nodes = [drawServerId(drawing)];
+  return [
+    { kind: 'kill', nodes, version: random.pick(cluster.versions!), at, until: at + 1 },
+    { kind: 'kill', nodes, version: ORIGINAL_VERSION, at: until - 1, until },
+  ];
 }
 
 /** Picks one node, or occasionally several nodes or all servers. */
@@ -105,7 +132,8 @@ function drawNodesOrAllServers(drawing: FaultDrawing): Target[] {
   return drawing.random.chance(100_000) ? [...drawing.cluster.servers] : drawNodes(drawing);
 }
 
-function drawLoadedServers({ random, cluster }: FaultDrawing): NodeId[] {
-  const nodes = cluster.servers.filter(() => random.chance(400_000));
+/** Picks each server with the given probability, and at least one. */
+function drawServerShare({ random, cluster }: FaultDrawing, ppm: number): NodeId[] {
+  const nodes = cluster.servers.filter(() => random.chance(ppm));
   return nodes.length > 0 ? nodes : [random.pick(cluster.servers)];
 }

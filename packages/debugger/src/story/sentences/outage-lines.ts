@@ -59,6 +59,8 @@ function describePlanned(
   }
   if (verbs !== undefined) {
     const outage = `${listNames(targets, MAX_NAMES)} ${verbs[targets.length === 1 ? 0 : 1]} until ${end}`;
+    if (fault.kind === 'kill' && fault.version !== undefined)
+      return { text: `Fault: ${outage}, for a switch to version ${fault.version}` };
     return { text: `Fault: ${outage}${fault.kind === 'crash' ? describeSurvivors(fault) : ''}` };
   }
   if (definition !== undefined && definition.inWords === undefined)

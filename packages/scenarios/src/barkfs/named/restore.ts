@@ -177,7 +177,7 @@ function drawFaults(random: RandomStream): Fault[] {
   });
   const faults: Fault[] = [
     { kind: 'crash', nodes: OLD_MASTERS, at: between(random, 2_100, 4_500) },
-    { kind: 'restart', nodes: NEW_MASTERS, loss: 'power', at: 5 * SECOND },
+    { kind: 'crash', nodes: NEW_MASTERS, at: 5 * SECOND, until: 5 * SECOND + 1 },
     crash(NEW_MASTERS, between(random, 5_001, 9_000)),
     ...[2_100, 5_500, 8_900].map((millis) => crash(CHUNK_SERVERS, between(random, millis, millis + 600))),
   ];

@@ -7,8 +7,6 @@
  * - Only chunk servers lose durable data, because a master that loses its disk never rejoins. Every chunk keeps a good
  *   replica, except in the runs from `scattered-rot.ts`.
  * - A master's writes only survive a power loss `unordered` if there are others, and no operator replaces one.
- * - `slow-service`, `lost-workers` and `restart-as` are excluded, because nodes have no capacity limit and each program
- *   has only one version.
  * - Checksums detect all corrupted messages.
  */
 import { MILLISECOND, SECOND, type Fault, type FaultKind, type NodeId, type RandomStream } from '@barksim/authoring';
@@ -41,13 +39,9 @@ function exceptionsFor(chunkServers: readonly NodeId[]): SwarmExceptions {
     'sync-lies': false,
     'misdirected-write': false,
     'misdirected-read': false,
-    'slow-service': false,
-    'lost-workers': false,
-    'restart-as': false,
     // `drawClockDrift` draws these faults instead, to keep the drift within the bound.
     'clock-drift': false,
-    'crash-and-wipe': { frequency: 'often', servers: chunkServers },
-    'wipe-disk': { servers: chunkServers },
+    'wipe-disk': { frequency: 'often', servers: chunkServers },
     'latent-sector': { servers: chunkServers },
     'bit-rot': { frequency: 'often', draw: (drawing) => drawChunkRot(drawing, chunkServers) },
     'call-fault': { frequency: 'often', draw: drawInterruptedHandler },
@@ -119,11 +113,13 @@ function drawInterruptedHandler(drawing: FaultDrawing, drawDefault: Parameters<D
 /** Corrupts a server's replica data or its metadata. Metadata is only read at boot, so that case adds a restart. */
 function drawChunkRot({ random, at, until }: FaultDrawing, chunkServers: readonly NodeId[]): Fault[] {
   const node = random.pick(chunkServers);
-  if (random.chance(250_000))
+  if (random.chance(250_000)) {
+    const restartAt = random.int(at, until - 1);
     return [
       { kind: 'bit-rot', node, cellPrefix: '', at },
-      { kind: 'restart', nodes: [node], at: random.int(at, until - 1) },
+      { kind: 'crash', nodes: [node], at: restartAt, until: restartAt + 1 },
     ];
+  }
   const count = random.int(1, 6);
   // Without `until`, the corruption is permanent. With it, later reads return the correct data again.
   const end = random.chance(300_000) ? { until } : {};
@@ -171,7 +167,7 @@ function drawClientRestarts(random: RandomStream, { masters, chunkServers, nodeC
   const times = { first: from, gap: [200, 1_000, MILLISECOND], endMicros: until } as const;
   return [
     { kind: 'duplication', ppm: 200_000, afterMicros, spreadMicros: afterMicros, from: [client], at: from, until },
-    ...drawSeries(random, times, ({ at }) => [{ kind: 'restart', nodes: [client], loss: 'process', at }]),
+    ...drawSeries(random, times, ({ at }) => [{ kind: 'kill', nodes: [client], at, until: at + 1 }]),
   ];
 }
 

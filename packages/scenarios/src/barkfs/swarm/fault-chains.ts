@@ -69,7 +69,7 @@ function drawThreeFaults(target: Target): Fault[] {
     const until = lossAt + random.int(10, 100) * MILLISECOND;
     faults.push(
       random.pick(obstacles)(target, { at, until: random.pick([restartAt, lossAt]) }),
-      { kind: 'restart', nodes: [server], loss: 'process', at: restartAt },
+      { kind: 'kill', nodes: [server], at: restartAt, until: restartAt + 1 },
       random.pick(INTERRUPTIONS)(target, { at: lossAt, until }),
     );
     at = until + random.int(200, 800) * MILLISECOND;

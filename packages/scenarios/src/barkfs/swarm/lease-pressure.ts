@@ -38,11 +38,7 @@ export function withLeasePressure(random: RandomStream, plan: Plan<BarkfsSetting
   const kept = plan.faults.filter(
     ({ kind }) => ['links', 'clocks'].includes(findFaultDefinition(kind)!.family) || random.chance(KEPT_PPM),
   );
-  // Drop disk wipes too. Without the accompanying crash, a wipe would erase a running program's disk.
-  const faults = [
-    ...kept.filter(({ kind }) => kind !== 'wipe-disk'),
-    ...drawPrimaryFaults(random, clusterOptions(settings)),
-  ];
+  const faults = [...kept, ...drawPrimaryFaults(random, clusterOptions(settings))];
   return { settings, faults: faults.sort((left, right) => left.at - right.at) };
 }
 

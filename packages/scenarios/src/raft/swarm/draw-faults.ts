@@ -37,9 +37,6 @@ const EXCEPTIONS: SwarmExceptions = {
   'misdirected-read': { draw: drawMisdirectedCells },
 };
 
-/** Excludes the faults that only affect servers with limited capacity. */
-const WITHOUT_LOAD: SwarmExceptions = { 'slow-service': false, 'lost-workers': false };
-
 export const SWARM_FAULT_KINDS = drawnKinds(EXCEPTIONS);
 
 /** The roles that faults target, weighted toward the leader. */
@@ -48,6 +45,7 @@ const ROLES = ['leader', 'leader', 'leader', 'leader', 'leader', 'best-follower'
 export function drawFaults(streams: RandomStreams, settings: RaftSettings): Fault[] {
   const { clusterSize, electionTimeoutMinMicros, electionTimeoutMaxMicros, readMode } = settings.raft;
   const unordered = unorderedServersOf(settings);
+  const hasCapacity = settings.capacity !== undefined;
   return drawSwarmFaults(streams, {
     nodeCount: clusterSize + settings.clientCount,
     servers: serversOf(settings),
@@ -56,9 +54,10 @@ export function drawFaults(streams: RandomStreams, settings: RaftSettings): Faul
     decisiveMicros: [electionTimeoutMinMicros, electionTimeoutMaxMicros],
     trustsMonotonicClocks: readMode === 'lease',
     versions: [NEXT_VERSION],
+    hasCapacity,
     exceptions: {
       ...EXCEPTIONS,
-      ...(settings.capacity === undefined ? WITHOUT_LOAD : {}),
+      'slow-node': { frequency: hasCapacity ? 'often' : 'rarely' },
       'sync-fails': unordered.length > 0 && { frequency: 'often', servers: unordered },
     },
   });

@@ -39,7 +39,9 @@ function drawClientRestarts(random: RandomStream, { raft, clientCount }: RaftSet
   const times = { first: from, gap: [100, 600, MILLISECOND], endMicros: until } as const;
   return [
     { kind: 'duplication', ppm, afterMicros, spreadMicros: afterMicros, from: [client], at: from, until },
-    ...drawSeries(random, times, ({ at }) => [{ kind: 'restart', nodes: [client], loss: drawLoss(random), at }]),
+    ...drawSeries(random, times, ({ at }) => [
+      { kind: random.pick(['kill', 'crash'] as const), nodes: [client], at, until: at + 1 },
+    ]),
   ];
 }
 
@@ -52,9 +54,5 @@ function drawLostDisk(random: RandomStream, { operators }: RaftSettings): Fault[
   const { atMicros, aims } = random.pick(removals);
   const at = atMicros + random.int(-50, 100) * MILLISECOND;
   const until = Math.min(at + random.int(5, 300) * MILLISECOND, FAULTS_END_MICROS);
-  return [{ kind: 'crash-and-wipe', nodes: [aims[0]!.node as NodeId], at, until }];
-}
-
-function drawLoss(random: RandomStream): 'process' | 'power' {
-  return random.pick<'process' | 'power'>(['process', 'power']);
+  return [{ kind: 'wipe-disk', nodes: [aims[0]!.node as NodeId], at, until }];
 }

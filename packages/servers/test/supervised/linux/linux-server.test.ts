@@ -193,7 +193,7 @@ describe('a Linux program', SLOW, () => {
   });
 
   it('does not pass if it never listens on its port, but may be rebooting when the run ends', async () => {
-    const restart: Fault = { kind: 'restart', nodes: [0], at: 9.5 * SECOND };
+    const restart: Fault = { kind: 'crash', nodes: [0], at: 9.5 * SECOND, until: 9.5 * SECOND + 1 };
     const gapsAt = async (port: number): Promise<string> => {
       const scenario = scenarioOf("await ask('hello')", { port }, [restart]);
       const { report } = await run(scenario);

@@ -60,8 +60,7 @@ export class Admission {
     const dropped = work.add(this.#poppedEvent());
     if (dropped !== undefined) this.#drop(node, dropped, 'overload');
     this.startWork(node);
-    if (work.isUnderFaults)
-      for (const kind of work.faultsInEffect()) this.#world.results.tally.sometimes(`effect/${kind}`);
+    if (work.isSlowed) this.#world.results.tally.sometimes('effect/slow-node');
     return false;
   }
 

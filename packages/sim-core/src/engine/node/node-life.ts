@@ -155,20 +155,6 @@ export function endOutage(node: SimNode, world: World): void {
   else world.bootNode(node);
 }
 
-/** Begins a labeled outage for `endOutageFor` to end. Used by faults that may crash a node any number of times. */
-export function beginOutageFor(label: string, node: SimNode, crash: WithLoss, world: World): void {
-  node.downFor.push(label);
-  beginOutage(node, crash, world);
-}
-
-/** Ends the outage that `beginOutageFor` began with this label, if there is one. */
-export function endOutageFor(label: string, node: SimNode, world: World): void {
-  const place = node.downFor.indexOf(label);
-  if (place < 0) return;
-  node.downFor.splice(place, 1);
-  endOutage(node, world);
-}
-
 export function pauseNode(node: SimNode): void {
   node.pauseCount += 1;
   node.refreshOpen();

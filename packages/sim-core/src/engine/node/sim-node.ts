@@ -17,7 +17,7 @@ import { LateMessages, type Incarnation } from './late-messages.ts';
 import { NodeHost } from './node-host.ts';
 import { TimerTable } from './timer-table.ts';
 import { WorkQueue, type ParkedEvent } from './work-queue.ts';
-import type { NodeSpec } from '../world-spec.ts';
+import { ORIGINAL_VERSION, type NodeSpec } from '../world-spec.ts';
 
 /** The disk faults whose effect is an error that the program sees. */
 const DISK_ERRORS: readonly string[] = ['read-errors', 'write-errors', 'disk-full', 'sync-fails'];
@@ -65,8 +65,6 @@ export class SimNode {
   expectedExitCount = 0;
   /** Whether the program exited and its restart policy keeps it down. This counts toward `downCount`. */
   hasExited = false;
-  /** The labels of the outages that `beginOutageFor` started and that haven't ended yet. */
-  downFor: string[] = [];
   /** Whether the node was due to restart while it was paused. If so, it boots when the pause ends. */
   awaitsBoot = false;
   /** When the current `probe.stall` ends, or 0. Not saved, since programs that stall don't support checkpoints. */
@@ -92,8 +90,6 @@ export class SimNode {
   readonly late = new LateMessages();
   /** The program version that was started last, or undefined for the default version. */
   version: string | undefined = undefined;
-  /** The program version that an active `restart-as` fault wants the node to run. */
-  wantedVersion: string | undefined = undefined;
 
   constructor(world: World, id: NodeId, spec: NodeSpec, defaultDisk: DiskOptions) {
     const { name } = spec;
@@ -184,7 +180,8 @@ export class SimNode {
 
   /** Selects the version that boots next. Returns false if the node has no such version. */
   setVersion(version: string | undefined): boolean {
-    const next = version === undefined ? this.#spec : this.#spec.versions?.[version];
+    const named = version === undefined ? this.#spec : this.#spec.versions?.[version];
+    const next = named ?? (version === ORIGINAL_VERSION ? this.#spec : undefined);
     if (next === undefined) return false;
     this.version = version;
     this.program = next.program;
@@ -200,7 +197,6 @@ export class SimNode {
     this.programFaults = NO_FAULTS;
     this.stuckRequests = [];
     this.late.faults = [];
-    this.wantedVersion = undefined;
   }
 
   save() {
@@ -211,7 +207,6 @@ export class SimNode {
       bootCount: this.bootCount,
       expectedExitCount: this.expectedExitCount,
       hasExited: this.hasExited,
-      downFor: this.downFor,
       awaitsBoot: this.awaitsBoot,
       parked: this.parked,
       timerReleaseMicros: this.timerReleaseMicros,

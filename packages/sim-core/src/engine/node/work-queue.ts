@@ -3,7 +3,7 @@
  * when its service time has elapsed. This lets overload, retry storms and metastable failures (Bronson et al., HotOS
  * 2021) emerge without any fault.
  *
- * Timers, syncs and a node's messages to itself bypass the workers, except under a `slow-node` fault.
+ * Timers, syncs and a node's messages to itself bypass the workers, unless a `slow-node` fault sets `handlerMicros`.
  *
  * Not modeled: priorities, and cancelling requests whose client has given up.
  */
@@ -50,7 +50,6 @@ export class WorkQueue {
   slowMicros: Micros = 0;
   /** Scales all service times by this percentage. */
   servicePercent = 100;
-  lostWorkers = 0;
 
   /** `name` is the node's name. Throws ContractError if the capacity is invalid. */
   constructor(capacity: CapacityOptions | undefined, name: string, streams: SeededStreams) {
@@ -87,7 +86,6 @@ export class WorkQueue {
   restore(): void {
     this.slowMicros = 0;
     this.servicePercent = 100;
-    this.lostWorkers = 0;
   }
 
   needsWorker(kind: number, source: NodeId, self: NodeId): boolean {
@@ -114,21 +112,12 @@ export class WorkQueue {
     return victim;
   }
 
-  get isUnderFaults(): boolean {
-    return this.slowMicros > 0 || this.servicePercent !== 100 || this.lostWorkers > 0;
-  }
-
-  /** Returns the fault kinds that affect the most recently added event. */
-  faultsInEffect(): string[] {
-    const kinds: string[] = [];
-    if (this.slowMicros > 0) kinds.push('slow-node');
-    if (this.servicePercent !== 100) kinds.push('slow-service');
-    if (this.lostWorkers > 0 && this.#waiting.length > 0) kinds.push('lost-workers');
-    return kinds;
+  get isSlowed(): boolean {
+    return this.slowMicros > 0 || this.servicePercent !== 100;
   }
 
   get hasFreeWorker(): boolean {
-    return this.#served.size < (this.#capacity?.workers ?? 1) - this.lostWorkers;
+    return this.#served.size < (this.#capacity?.workers ?? 1);
   }
 
   /** Starts serving the oldest queued event. Returns undefined if there is no event or no free worker. */

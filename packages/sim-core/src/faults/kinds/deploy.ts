@@ -46,8 +46,7 @@ export const deploy: FaultDefinition<DeployFault> = {
   ],
   needs: 'signals',
   impairs: ({ nodes }) => nodes,
-  problem: ({ nodes, version }, world) =>
-    version === undefined ? undefined : findUnknownVersion(nodes, version, world),
+  problem: findUnknownVersion,
   inWords(fault, namesOf) {
     const { nodes, changesAddress = false, version } = fault;
     const begin = `a ${nodes.length > 1 ? 'rolling ' : ''}deploy of ${namesOf(nodes)} begins`;

@@ -1,11 +1,12 @@
 /** Disk faults that lose or damage data that the program believes is durable. */
 import { flipBit, loseSector, type Places } from '../../disk/damage-at-rest.ts';
 import type { SimDisk } from '../../disk/sim-disk.ts';
+import { losePower } from '../../engine/node/node-life.ts';
 import type { RandomStream } from '../../random/stream.ts';
 import { NODES_FIELD, type AnyFault, type FaultField, type FaultWindow, type Target } from '../../values/fault-data.ts';
-import type { Micros } from '../../values/time.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
 import { flag, optional, type NodesFault } from '../fault-fields.ts';
+import { endOutages } from './crashes.ts';
 
 /** The fault fields that select which data to damage, by name prefix. */
 const PLACE_FIELDS: readonly FaultField[] = ['cell', 'log', 'file'].map((type) =>
@@ -126,27 +127,26 @@ const rollbackDisk: FaultDefinition<RollbackDiskFault> = {
   },
 };
 
-/** Erases disks. The nodes should be down at the time, because a running program keeps its in-memory state. */
-export interface WipeDiskFault {
+export interface WipeDiskFault extends NodesFault {
   readonly kind: 'wipe-disk';
-  readonly at: Micros;
-  readonly nodes: readonly Target[];
 }
 
 const wipeDisk: FaultDefinition<WipeDiskFault> = {
   kind: 'wipe-disk',
   family: 'disks',
-  summary: 'the disks are erased, but the nodes keep their names',
-  source: 'a disk replaced on an existing node (TigerBeetle VOPR: reformat)',
+  summary: 'the nodes lose power, and come back with the same names but empty disks when the fault ends',
+  source: 'replaced machines (TigerBeetle VOPR: reformat); Jepsen: MongoDB and Elasticsearch on lost volumes',
   fields: [NODES_FIELD],
+  takesEffectImmediately: true,
   damagesDurable: true,
-  isMomentary: true,
+  impairs: ({ nodes }) => nodes,
   begin(_fault, nodes, world) {
-    for (const { disk } of nodes) {
-      if (disk.usedBytes > 0) world.results.tally.sometimes('effect/wipe-disk');
-      disk.wipe();
+    for (const node of nodes) {
+      losePower(node, {}, world);
+      node.disk.wipe();
     }
   },
+  end: endOutages,
 };
 
 export const DISK_CONTENT_KINDS = [syncLies, bitRot, latentSector, rollbackDisk, wipeDisk];

@@ -7,7 +7,6 @@ import { deploy } from './deploy.ts';
 import { DISK_CONTENT_KINDS } from './disk-contents.ts';
 import { DISK_OPERATION_KINDS } from './disk-operations.ts';
 import { LINK_KINDS } from './links.ts';
-import { LOAD_KINDS } from './load.ts';
 import { PARTITION_KINDS } from './partitions.ts';
 import { STALL_KINDS } from './stalls.ts';
 
@@ -20,7 +19,6 @@ export const BUILT_IN_KINDS = [
   ...CLOCK_KINDS,
   ...DISK_OPERATION_KINDS,
   ...DISK_CONTENT_KINDS,
-  ...LOAD_KINDS,
   deploy,
   callFault,
 ];

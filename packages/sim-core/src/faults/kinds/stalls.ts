@@ -28,17 +28,41 @@ const pause: FaultDefinition<PauseFault> = {
 /** Slows down handlers, so events wait in an unbounded queue. On nodes with a `capacity`, slows each worker instead. */
 export interface SlowNodeFault extends NodesFault {
   readonly kind: 'slow-node';
-  readonly handlerMicros: Micros;
+  /** Extra time per handler. Default: 0. */
+  readonly handlerMicros?: Micros;
+  /** Scales the service time of nodes that have a `capacity`. Overlapping factors are multiplied. Default: 100. */
+  readonly percent?: number;
 }
 
 const slowNode: FaultDefinition<SlowNodeFault> = {
   kind: 'slow-node',
   family: 'processes',
   summary: 'every handler takes longer, so messages and timers are handled late',
-  source: 'fail-slow hardware: CPU throttling (Gunawi et al., Fail-Slow at Scale, FAST 2018)',
-  fields: [NODES_FIELD, { name: 'handlerMicros', type: 'micros', min: 1, description: 'extra time per handler' }],
-  applyToNode(fault, node) {
-    node.work.slowMicros += fault.handlerMicros;
+  source: 'Gunawi et al., Fail-Slow at Scale, FAST 2018; Bronson et al., Metastable Failures, HotOS 2021',
+  fields: [
+    NODES_FIELD,
+    { name: 'handlerMicros', type: 'micros', default: 0, description: 'extra time per handler' },
+    {
+      name: 'percent',
+      type: 'count',
+      min: 1,
+      max: 100_000,
+      default: 100,
+      description: 'service time as a percentage of normal',
+      details: '200: twice as long. Only for nodes with a `capacity`',
+    },
+  ],
+  problem({ nodes, percent }, world) {
+    // Roles aren't resolved yet, so they can't be checked.
+    const node = world.nodes.find(
+      ({ id, name, work }) => !work.hasCapacity && (nodes.includes(id) || nodes.includes(name)),
+    );
+    if (percent === undefined || node === undefined) return undefined;
+    return `nodes includes ${node.name}, which has no capacity limit; set its capacity or use handlerMicros`;
+  },
+  applyToNode({ handlerMicros = 0, percent = 100 }, { work }) {
+    work.slowMicros += handlerMicros;
+    work.servicePercent = Math.max(1, Math.floor((work.servicePercent * percent) / 100));
   },
 };
 

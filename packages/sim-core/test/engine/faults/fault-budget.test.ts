@@ -22,7 +22,6 @@ const budget: FaultBudget = {
 };
 
 const DAMAGING: readonly FaultKind[] = [
-  'crash-and-wipe',
   'wipe-disk',
   'rollback-disk',
   'sync-lies',
@@ -41,7 +40,6 @@ const anyFault: fc.Arbitrary<Fault> = fc
     nodes: fc.uniqueArray(target, { minLength: 1, maxLength: 3 }),
   })
   .map(({ kind, at, length, nodes }): Fault => {
-    if (kind === 'wipe-disk') return { kind, at, nodes };
     if (kind === 'bit-rot') return { kind, at, until: at + length, node: nodes[0] as number };
     if (kind === 'misdirected-write') return { kind, at, until: at + length, nodes, ppm: 1_000_000 };
     return { kind, at, until: at + length, nodes } as Fault;
@@ -95,7 +93,7 @@ describe('a budget', () => {
       { kind: 'wipe-disk', at: 100, nodes: [0] },
       { kind: 'bit-rot', at: 200, until: 300, node: 'second' },
       { kind: 'sync-lies', at: 400, until: 900, nodes: [0, 2] },
-      { kind: 'crash-and-wipe', at: 500, until: 600, nodes: [0, 1] },
+      { kind: 'wipe-disk', at: 500, until: 600, nodes: [0, 1] },
       { kind: 'rollback-disk', at: 700, until: 800, nodes: [3] },
       { kind: 'wipe-disk', at: 800, nodes: [4] },
     ];

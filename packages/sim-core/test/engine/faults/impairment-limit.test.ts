@@ -32,7 +32,7 @@ describe('an impairment limit', () => {
       { kind: 'crash', at: 100_000, until: 200_000, nodes: [0] },
       { kind: 'pause', at: 150_000, until: 160_000, nodes: [1] },
       { kind: 'kill', at: 250_000, until: 260_000, nodes: [1] },
-      { kind: 'restart', at: 270_000, nodes: [0] },
+      { kind: 'kill', at: 270_000, until: 270_001, nodes: [0] },
       { kind: 'isolation', at: 400_000, until: 500_000, nodes: [1] },
     ];
     expect(startedAt(faults)).toEqual([100_000, 270_000, 400_000]);

@@ -142,9 +142,9 @@ describe('a node with limited capacity', () => {
   });
 });
 
-describe('load faults', () => {
+describe('slow-node faults with `percent`', () => {
   it('multiply the service time while they are active', () => {
-    const slow = { kind: 'slow-service', nodes: [1], percent: 300 } as const;
+    const slow = { kind: 'slow-node', nodes: [1], percent: 300 } as const;
     const one = worldWith({}, [{ ...slow, at: 500, until: 35_000 }]);
     burst(one, 0, 3);
     one.runUntil(200_000);
@@ -163,31 +163,9 @@ describe('load faults', () => {
     expect(arrivals(two)).toEqual([[61_010, '0']]);
   });
 
-  it('remove workers while they are active', () => {
-    const lost = { kind: 'lost-workers', nodes: [1], workers: 1 } as const;
-    const world = worldWith({ workers: 2 }, [
-      { ...lost, at: 0, until: 40_000 },
-      { ...lost, at: 0, until: 70_000 },
-    ]);
-    burst(world, 10, 4);
-    world.runUntil(39_999);
-    expect([arrivals(world), world.view.queueLengthOf(1)]).toEqual([[], 4]);
-    world.runUntil(200_000);
-    expect(arrivals(world).map(([at]) => at)).toEqual([50_000, 60_000, 70_000, 80_000]);
+  it('are rejected for a node with unlimited capacity', () => {
+    expect(() => worldWith({}, [{ kind: 'slow-node', at: 0, nodes: [0], percent: 200 }])).toThrow(
+      'plan.faults[0].nodes includes n1, which has no capacity limit; set its capacity or use handlerMicros',
+    );
   });
-
-  it.each(['slow-service', 'lost-workers'] as const)(
-    'of kind %s are rejected for a node with unlimited capacity',
-    (kind) => {
-      const fault = {
-        kind,
-        at: 0,
-        nodes: [0],
-        ...(kind === 'slow-service' ? { percent: 200 } : { workers: 1 }),
-      } as Fault;
-      expect(() => worldWith({}, [fault])).toThrow(
-        'plan.faults[0].nodes includes n1, which has no capacity limit; set its capacity or choose another node',
-      );
-    },
-  );
 });

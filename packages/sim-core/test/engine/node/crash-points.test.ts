@@ -121,7 +121,7 @@ describe.each([
       programs: [program],
       faults: [
         { ...fault, nodes: [0] },
-        { kind: 'restart', at: 6_000, nodes: [0], loss: 'process' },
+        { kind: 'kill', at: 6_000, until: 6_001, nodes: [0] },
       ],
     });
     if (immer) world.runThroughImmer(new ImmerRunner(false));

@@ -103,8 +103,8 @@ describe('sendWhenDurable', () => {
     );
   });
 
-  it('still sends messages if the disk is wiped while they wait', () => {
-    const world = worldOf({ link, faults: [{ kind: 'wipe-disk', at: 500, nodes: [0] }] });
+  it('still sends messages if the disk is rolled back while they wait', () => {
+    const world = worldOf({ link, faults: [{ kind: 'rollback-disk', at: 0, until: 500, nodes: [0] }] });
     const host = hostOf(world, 0);
     host.disk.log('wal').append('a');
     host.sendWhenDurable(1, note('the first sync ends'));

@@ -46,7 +46,7 @@ describe('format', () => {
   });
 
   it('does not run again after the disk was lost', () => {
-    expect(foundAfter([{ kind: 'crash-and-wipe', nodes: [1], at: 1, until: 2 }])).toEqual({ found: 'nothing' });
+    expect(foundAfter([{ kind: 'wipe-disk', nodes: [1], at: 1, until: 2 }])).toEqual({ found: 'nothing' });
   });
 
   it('does not change the events of a run', () => {
