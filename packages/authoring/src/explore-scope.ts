@@ -6,9 +6,9 @@ import type { FaultOptions } from './faults.ts';
 import type { FaultPlan } from './random-faults/fault-plan.ts';
 import type { ScenarioOptions } from './scenario-options.ts';
 
-const DISK_ERRORS = ['write-errors', 'disk-full', 'sync-fails'] as const;
+const DISK_ERRORS = ['disk-errors', 'disk-full', 'sync-fails'] as const;
 /** The search already tries every order of events, so it covers these. */
-const SLOW_DISKS = ['slow-disk', 'disk-latency', 'stalled-disk', 'sync-hangs'];
+const SLOW_DISKS = ['slow-disk', 'stalled-disk'];
 
 /** The cluster size and limits for `barksim explore`. Keep them small: most bugs need only a few nodes and events. */
 export interface ExploreOptions<Name extends string, Views> extends Partial<ExploreBounds> {

@@ -38,7 +38,7 @@ export default defineScenario({
       'kill',
       'pause',
       'disk-full',
-      'disk-latency',
+      'slow-disk',
       'stalled-disk',
       'partition',
       'one-way-partition',

@@ -56,11 +56,11 @@ describe('disk', () => {
   it('shows damaged data, the fault, and what a read returns', async () => {
     const rotten = target(
       { kind: 'bit-rot', at: 5_000, node: 0, filePrefix: '' },
-      { kind: 'latent-sector', at: 6_000, nodes: [0], cellPrefix: '' },
+      { kind: 'bit-rot', failsReads: true, at: 6_000, node: 0, cellPrefix: '' },
     );
-    const cell = /cell name {2}\{ text: 'keeper' \}\n {4}damaged \(latent-sector@6000\): EIO on read/;
+    const cell = /cell name {2}\{ text: 'keeper' \}\n {4}damaged \(bit-rot@6000\): EIO on read/;
     const file = /file data {2}3 bytes {2}01 02 03\n {4}damaged \(bit-rot@5000\): bytes \d to \d, reads as \w\w$/;
-    expect(await answerTo(rotten, 'next latent-sector', 'disk n1')).toMatch(
+    expect(await answerTo(rotten, 'next bit-rot', 'next bit-rot', 'disk n1')).toMatch(
       new RegExp(`${cell.source}\n  ${file.source}`),
     );
     expect(
@@ -78,7 +78,7 @@ describe('disk', () => {
 
 describe('a disk error', () => {
   it('stops the node, which then restarts', async () => {
-    const rotten = target({ kind: 'latent-sector', at: 5_000, nodes: [0], logPrefix: '' });
+    const rotten = target({ kind: 'bit-rot', failsReads: true, at: 5_000, node: 0, logPrefix: '' });
     expect(await answerTo(rotten, 'next timer')).toContain(
       "n1  stops after a disk error: EIO on read of log 'wal', record 1",
     );

@@ -404,8 +404,9 @@ it.each<[Fault, string]>([
     'Fault (slow-link) to worker, queue until 2.000000s: every message takes longer [extra delay per message: 126ms]',
   ],
   [
-    { kind: 'write-errors', nodes: [1], ppm: 25_000, at: 0 },
-    'Fault (write-errors) on queue: some writes fail with EIO and change nothing [probability per write: 2.5%]',
+    { kind: 'disk-errors', operation: 'write', nodes: [1], ppm: 25_000, at: 0 },
+    'Fault (disk-errors) on queue: some reads or writes fail with EIO and change nothing ' +
+      '[failing operation: write; probability per operation: 2.5%]',
   ],
 ])('describes a fault with units, omitting default values', (told, text) => {
   const fault = { type: 'planned', plan: told, definition: findFaultDefinition(told.kind) };

@@ -182,7 +182,7 @@ export class NodeStates {
     }
     // As in a normal run, faults start after the first boot.
     const hasErrors = this.#mayFail && handled.event !== BOOT;
-    const { diskErrors = ['write-errors', 'disk-full', 'sync-fails'] } = this.#scope;
+    const { diskErrors = ['disk-errors', 'disk-full', 'sync-fails'] } = this.#scope;
     for (const cause of hasErrors ? diskErrors : [])
       for (let position = 0; position < callCount; position += 1)
         for (const { run, survives } of this.#runAllChoices(handled, { position, cause }))

@@ -166,7 +166,7 @@ describe('disk errors', () => {
   });
 
   it('are limited to the kinds that the scenario lists', () => {
-    expect(explore(storeThat('ignores a full disk', ['crash', 'write-errors', 'sync-fails'])).end).toBe('complete');
+    expect(explore(storeThat('ignores a full disk', ['crash', 'disk-errors', 'sync-fails'])).end).toBe('complete');
   });
 
   it("don't happen if the scenario's faults leave out `call-fault`", () => {

@@ -114,7 +114,7 @@ function faultsDrawn(kind: Fault['kind']): Fault[] {
 }
 
 it('disk errors fit into a run that is too short for a restart', () => {
-  const faults = faultsDrawn('write-errors');
+  const faults = faultsDrawn('disk-errors');
   expect(faults).not.toEqual([]);
   expect(faults.filter((fault) => fault.at < 0 || ('until' in fault && fault.until! <= fault.at))).toEqual([]);
 });

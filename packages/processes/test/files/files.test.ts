@@ -163,7 +163,9 @@ it('passes disk errors to programs, and reports uncaught ones', async () => {
         setInterval(() => {}, 1_000);
       `,
     },
-    { faults: [{ kind: 'write-errors', nodes: [0], ppm: 1_000_000, at: SECOND, until: 3 * SECOND }] },
+    {
+      faults: [{ kind: 'disk-errors', operation: 'write', nodes: [0], ppm: 1_000_000, at: SECOND, until: 3 * SECOND }],
+    },
   );
   expect(output['main']![0]).toBe("EIO: i/o error, open 'a'");
   expect(report).toMatchObject({ violations: [{ property: 'process/no-crash' }], coverage: { 'node/exited': 1 } });

@@ -46,7 +46,10 @@ it.each(['delete', 'wal'])('keeps transactions atomic in journal mode %s when wr
 
 it.each<[Fault, string]>([
   [{ kind: 'disk-full', nodes: [0], capacityBytes: 100_000, at: SECOND, until: 3 * SECOND }, 'SQLITE_FULL'],
-  [{ kind: 'write-errors', nodes: [0], ppm: 1_000_000, at: SECOND, until: 3 * SECOND }, 'SQLITE_IOERR_WRITE'],
+  [
+    { kind: 'disk-errors', operation: 'write', nodes: [0], ppm: 1_000_000, at: SECOND, until: 3 * SECOND },
+    'SQLITE_IOERR_WRITE',
+  ],
 ])('reports a $kind fault as a SQLite error, and recovers afterward', async (fault, code) => {
   const main = `${OPEN}
     db.exec('pragma journal_mode = wal; create table t (v)');
@@ -61,7 +64,9 @@ it.each<[Fault, string]>([
 
 it('reports and restarts a process that crashes on a SQLite disk error', async () => {
   const main = `${OPEN} db.exec('create table t (v)'); console.log('created');`;
-  const faults: Fault[] = [{ kind: 'write-errors', nodes: [0], ppm: 1_000_000, at: 0, until: SECOND / 2 }];
+  const faults: Fault[] = [
+    { kind: 'disk-errors', operation: 'write', nodes: [0], ppm: 1_000_000, at: 0, until: SECOND / 2 },
+  ];
   const { report, output } = await runPrograms(
     { main: `await new Promise((go) => setTimeout(go, 9)); ${main}` },
     { faults },

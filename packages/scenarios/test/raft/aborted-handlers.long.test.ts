@@ -18,8 +18,15 @@ const CRASHES: readonly Fault[] = Array.from({ length: 24 }, (_, count): Fault =
 });
 
 const FAILING_WRITES: readonly Fault[] = [
-  { kind: 'write-errors', nodes: [0, 1], ppm: 30_000, at: 300 * MILLISECOND, until: 5 * SECOND },
-  { kind: 'write-errors', nodes: ['leader'], ppm: 200_000, at: 2 * SECOND, until: 2_300 * MILLISECOND },
+  { kind: 'disk-errors', operation: 'write', nodes: [0, 1], ppm: 30_000, at: 300 * MILLISECOND, until: 5 * SECOND },
+  {
+    kind: 'disk-errors',
+    operation: 'write',
+    nodes: ['leader'],
+    ppm: 200_000,
+    at: 2 * SECOND,
+    until: 2_300 * MILLISECOND,
+  },
   { kind: 'disk-full', nodes: ['leader'], at: 3_500 * MILLISECOND, until: 3_900 * MILLISECOND },
 ];
 

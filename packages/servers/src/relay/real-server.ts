@@ -31,7 +31,7 @@ const DISK_FAULTS = FAULT_DEFINITIONS.filter(({ family }) => family === 'disks')
 const UNSUPPORTED_FAULTS = [...DISK_FAULTS.filter((kind) => !SUPPORTED_DISK_FAULTS.includes(kind)), 'dns-failure'];
 
 /** Faults that only the user's own programs support, because only they have storage code to test. */
-const STORAGE_FAULTS = ['bit-rot', 'disk-full', 'read-errors', 'write-errors'];
+const STORAGE_FAULTS = ['bit-rot', 'disk-full', 'disk-errors'];
 
 /** Servers whose recipes agree on these fields share one `NodeKind`. */
 const TRAITS = ['isQuery', 'isDatabase', 'isBlackBox'] as const;

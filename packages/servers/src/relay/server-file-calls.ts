@@ -74,7 +74,7 @@ export class ServerFileCalls {
     return { ...decision, holdsAfter: true };
   }
 
-  /** Returns what `read-errors`, `write-errors` or `disk-full` does to a call. */
+  /** Returns what `disk-errors` or `disk-full` does to a call. */
   #drawDiskError(call: ServerFileCall): FileCallFault | undefined {
     const { syscall, path } = call;
     if (!isSync(call) && this.#disk.drawError(syscall === 'read' ? 'read' : 'write', path)) return { code: 'EIO' };

@@ -24,6 +24,8 @@ export interface Places {
   readonly cellPrefix?: string;
   readonly logPrefix?: string;
   readonly filePrefix?: string;
+  /** Selects a log's last record, whose damage programs may mistake for a torn write. Default: false. */
+  readonly hitsEnd?: boolean;
 }
 
 function withDefaults(places: Places): Places {
@@ -48,15 +50,15 @@ function pickData(
   return all.length === 0 ? {} : all[stream.int(0, all.length - 1)]!;
 }
 
-function randomRecord(log: SimLog, stream: RandomStream): number {
-  return stream.int(log.durableFirstIndex, log.durableLastIndex);
+function pickRecord(log: SimLog, { hitsEnd }: Places, stream: RandomStream): number {
+  return hitsEnd === true ? log.durableLastIndex : stream.int(log.durableFirstIndex, log.durableLastIndex);
 }
 
 /** Makes a random log record, stored value or file sector unreadable. Returns false if nothing matches `places`. */
 export function loseSector(disk: SimDisk, places: Places, label: string, stream: RandomStream): boolean {
   const { cell, log, file } = pickData(disk, places, stream);
   cell?.damage({ label, value: undefined, code: 'EIO' });
-  log?.damage({ label, index: randomRecord(log, stream), code: 'EIO' });
+  log?.damage({ label, index: pickRecord(log, places, stream), code: 'EIO' });
   if (file !== undefined) {
     const offset = stream.int(0, Math.ceil(file.durableLength / SECTOR_BYTES) - 1) * SECTOR_BYTES;
     file.damage({ label, offset, length: Math.min(SECTOR_BYTES, file.durableLength - offset), bytes: null });
@@ -64,26 +66,15 @@ export function loseSector(disk: SimDisk, places: Places, label: string, stream:
   return (cell ?? log ?? file) !== undefined;
 }
 
-/**
- * Corrupts a random log record, stored value or file byte. With `hitsEnd`, a log is always corrupted at its last
- * durable record. Returns false if nothing matches `places`.
- */
-export function flipBit(
-  disk: SimDisk,
-  places: Places & { readonly hitsEnd?: boolean },
-  label: string,
-  stream: RandomStream,
-): boolean {
+/** Corrupts a random log record, stored value or file byte. Returns false if nothing matches `places`. */
+export function flipBit(disk: SimDisk, places: Places, label: string, stream: RandomStream): boolean {
   if (disk.external !== null) {
     const { filePrefix } = withDefaults(places);
     return filePrefix !== undefined && disk.external.files.flipBit(filePrefix, stream.next() >>> 0, label);
   }
   const { cell, log, file } = pickData(disk, places, stream);
   cell?.damage({ label, value: undefined, code: 'ECORRUPT' });
-  if (log !== undefined) {
-    const index = places.hitsEnd === true ? log.durableLastIndex : randomRecord(log, stream);
-    log.damage({ label, index, code: 'ECORRUPT' });
-  }
+  log?.damage({ label, index: pickRecord(log, places, stream), code: 'ECORRUPT' });
   if (file !== undefined) {
     const offset = stream.int(0, file.durableLength - 1);
     const bytes = file.pristineDurable(offset, 1);

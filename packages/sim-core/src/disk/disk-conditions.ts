@@ -1,5 +1,4 @@
 /** The combined effects of the active faults on one disk. Rebuilt whenever such a fault starts or ends. */
-import type { DelayShape } from '../random/delay.ts';
 
 /** The probability that a fault hits an operation on a file, log or `disk.cell()` whose name starts with `prefix`. */
 export interface OperationChance {
@@ -13,20 +12,13 @@ export interface MisdirectedWrites extends OperationChance {
 }
 
 export class DiskConditions {
-  /** Extra delays added once per sync. */
-  readonly syncDelays: DelayShape[] = [];
-  /** Extra delays added to a sync for each write that it covers. */
-  readonly writeDelays: DelayShape[] = [];
   /** Number of `stalled-disk` faults. */
   stalls = 0;
-  /** Number of `sync-hangs` faults. */
-  hangs = 0;
   /** For each `sync-fails` fault, how likely a sync is to fail, and whether the page cache then loses the writes. */
   readonly syncFailures: { readonly ppm: number; readonly revertsCache: boolean }[] = [];
   /** Probabilities, in parts per million, that a sync reports success without making anything durable. */
   readonly syncLies: number[] = [];
-  readonly readErrors: OperationChance[] = [];
-  readonly writeErrors: OperationChance[] = [];
+  readonly errors: Readonly<Record<'read' | 'write', OperationChance[]>> = { read: [], write: [] };
   readonly misdirectedReads: OperationChance[] = [];
   readonly misdirectedWrites: MisdirectedWrites[] = [];
   /** For each `disk-full` fault, returns the number of bytes that it currently allows. */

@@ -53,10 +53,9 @@ export class DiskGate {
     return otherSector(offset, sectors, this.#owner.stream('misdirected-read'));
   }
 
-  /** Randomly decides whether `read-errors` or `write-errors` makes an operation on this log, cell or file fail. */
-  drawError(operation: 'read' | 'write', name: string, { readErrors, writeErrors }: DiskConditions): boolean {
-    if (operation === 'read') return this.#hits(readErrors, name, 'read-errors');
-    return this.#hits(writeErrors, name, 'write-errors');
+  /** Randomly decides whether a `disk-errors` fault makes an operation on this log, cell or file fail. */
+  drawError(operation: 'read' | 'write', name: string, { errors }: DiskConditions): boolean {
+    return this.#hits(errors[operation], name, 'disk-errors', `${operation}-errors`);
   }
 
   #refuseReads(file: Stored, conditions: DiskConditions): void {
@@ -86,10 +85,10 @@ export class DiskGate {
   }
 
   /** Decides whether any fault hits an operation. Each matching fault uses a random number, even if another has hit. */
-  #hits(chances: readonly OperationChance[], name: string, kind: string): boolean {
+  #hits(chances: readonly OperationChance[], name: string, kind: string, stream = kind): boolean {
     let isHit = false;
     for (const { ppm, prefix } of chances) {
-      if (name.startsWith(prefix) && this.#owner.stream(kind).chance(ppm)) isHit = true;
+      if (name.startsWith(prefix) && this.#owner.stream(stream).chance(ppm)) isHit = true;
     }
     if (isHit) this.#owner.hadEffect(kind);
     return isHit;

@@ -50,9 +50,9 @@ export interface ExternalDiskFaults {
   readonly capacityBytes: number;
   /** Call this when a write has failed or stopped short because of that limit. */
   noteFull(): void;
-  /** Whether a `read-errors` fault is active, so that `drawError` has to be asked about reads too. */
+  /** Whether a `disk-errors` fault affects reads, so that `drawError` has to be asked about reads too. */
   readonly mayFailReads: boolean;
-  /** Randomly decides whether `read-errors` or `write-errors` makes an operation on this file fail. */
+  /** Randomly decides whether a `disk-errors` fault makes an operation on this file fail. */
   drawError(operation: 'read' | 'write', name: string): boolean;
 }
 
@@ -95,7 +95,7 @@ export class ExternalDisk implements ExternalDiskFaults {
   }
 
   get mayFailReads(): boolean {
-    return (this.#disk.conditions?.readErrors.length ?? 0) > 0;
+    return (this.#disk.conditions?.errors.read.length ?? 0) > 0;
   }
 
   drawError(operation: 'read' | 'write', name: string): boolean {

@@ -236,7 +236,7 @@ export class SimDisk implements Disk {
     if (this.extraSyncMicros > 0) this.#owner.hadEffect('slow-disk');
     const tie = this.#stream.next() >>> 12;
     if (this.conditions === null) this.#owner.scheduleSyncEnd(latency, tie);
-    else this.syncTimer.start(latency, tie, this.#pending.length, this.conditions);
+    else this.syncTimer.start(latency, tie, this.conditions);
   }
 
   /** Resumes delayed reads and syncs after the fault that blocked them ends. */

@@ -1,5 +1,4 @@
-/** Delays syncs while disk faults are active: `disk-latency`, `stalled-disk` and `sync-hangs`. */
-import { drawDelay } from '../random/delay.ts';
+/** Delays syncs while a `stalled-disk` fault is active. */
 import type { Micros } from '../values/time.ts';
 import type { DiskConditions } from './disk-conditions.ts';
 import type { DiskOwner } from './disk-owner.ts';
@@ -23,26 +22,14 @@ export class SyncTimer {
   }
 
   /** Schedules the end of a sync. `latency` is its duration on a healthy disk. */
-  start(latency: Micros, tie: number, writeCount: number, conditions: DiskConditions): void {
-    const remainingMicros = latency + this.#drawDelays(writeCount, conditions);
-    if (remainingMicros > latency) this.#owner.hadEffect('disk-latency');
-    if (conditions.stalls > 0) this.#stallSync(remainingMicros, tie, 'stalled-disk');
-    else if (conditions.hangs > 0) this.#stallSync(remainingMicros, tie, 'sync-hangs');
-    else this.#owner.scheduleSyncEnd(remainingMicros, tie);
+  start(latency: Micros, tie: number, conditions: DiskConditions): void {
+    if (conditions.stalls > 0) this.#stallSync(latency, tie);
+    else this.#owner.scheduleSyncEnd(latency, tie);
   }
 
-  #drawDelays(writeCount: number, { syncDelays, writeDelays }: DiskConditions): Micros {
-    if (syncDelays.length + writeDelays.length === 0) return 0;
-    const stream = this.#owner.stream('disk-latency');
-    let micros = 0;
-    for (const shape of syncDelays) micros += drawDelay(shape, stream.next());
-    for (const shape of writeDelays) for (let i = 0; i < writeCount; i += 1) micros += drawDelay(shape, stream.next());
-    return micros;
-  }
-
-  #stallSync(remainingMicros: Micros, tie: number, kind: string): void {
+  #stallSync(remainingMicros: Micros, tie: number): void {
     this.#stalled = { remainingMicros, tie };
-    this.#owner.hadEffect(kind);
+    this.#owner.hadEffect('stalled-disk');
   }
 
   /** Returns whether the current sync completes now. Otherwise stalls or reschedules it. */
@@ -53,7 +40,7 @@ export class SyncTimer {
       return false;
     }
     if (this.#stalledSince < 0) return true;
-    this.#stallSync(nowMicros - this.#stalledSince, 0, 'stalled-disk');
+    this.#stallSync(nowMicros - this.#stalledSince, 0);
     return false;
   }
 
@@ -71,7 +58,7 @@ export class SyncTimer {
       }
       this.#stalledSince = -1;
     }
-    if (this.#stalled === null || (conditions !== null && conditions.hangs > 0)) return;
+    if (this.#stalled === null) return;
     this.#owner.scheduleSyncEnd(this.#stalled.remainingMicros, this.#stalled.tie);
     this.#stalled = null;
   }

@@ -164,7 +164,7 @@ export interface ExploreScope {
    */
   readonly losesMessages: boolean;
   /** The disk errors to try, named after the faults that cause them. Default: all three. */
-  readonly diskErrors?: readonly ('write-errors' | 'disk-full' | 'sync-fails')[];
+  readonly diskErrors?: readonly ('disk-errors' | 'disk-full' | 'sync-fails')[];
   /** The scenario's checks, options and disk faults that the search ignores, such as `progress()`. Default: none. */
   readonly ignored?: readonly string[];
   /** Groups of interchangeable nodes. Default: none. */

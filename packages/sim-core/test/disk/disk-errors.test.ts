@@ -20,7 +20,9 @@ const reader = inbox({
 });
 
 describe('a disk error that a handler does not catch', () => {
-  const faults: Fault[] = [{ kind: 'read-errors', at: 10_500, until: 50_000, nodes: [0], ppm: 1_000_000 }];
+  const faults: Fault[] = [
+    { kind: 'disk-errors', operation: 'read', at: 10_500, until: 50_000, nodes: [0], ppm: 1_000_000 },
+  ];
 
   it('restarts the program with its data intact and reports no violation', () => {
     const world = worldOf({ programs: [reader], faults });
@@ -35,7 +37,7 @@ describe('a disk error that a handler does not catch', () => {
     // The page cache survived the process. Nothing was ever synced.
     expect(hostOf(world, 0).disk.cell('count').read()).toBe(2);
     expect(world.results.tally.coverage.get('node/stopped-by-disk-error')).toBe(1);
-    expect(world.results.tally.coverage.get('effect/read-errors')).toBe(1);
+    expect(world.results.tally.coverage.get('effect/disk-errors')).toBe(1);
   });
 
   it('is no violation as the cause of another error either', () => {
@@ -267,19 +269,18 @@ describe('a program under every kind of disk fault', () => {
     { kind: 'sync-fails', ppm: 100_000 },
     { kind: 'sync-fails', ppm: 50_000, cache: 'reverted' },
     { kind: 'sync-lies', ppm: 100_000 },
-    { kind: 'read-errors', ppm: 20_000 },
-    { kind: 'write-errors', ppm: 20_000 },
+    { kind: 'disk-errors', operation: 'read', ppm: 20_000 },
+    { kind: 'disk-errors', operation: 'write', ppm: 20_000 },
     { kind: 'misdirected-read', ppm: 20_000 },
     { kind: 'misdirected-write', ppm: 50_000 },
-    { kind: 'disk-latency', syncDelay: { kind: 'exponential', minMicros: 0, meanMicros: 500, maxMicros: 5_000 } },
+    { kind: 'slow-disk', extraMicros: 500 },
     { kind: 'disk-full', capacityBytes: 3_150 },
   ].map((fault) => ({ ...fault, at: 20_000, until: 900_000, nodes: [0] }));
   const moments = [0, 1, 2, 3, 4, 5, 6, 7].flatMap((i) => [
     { kind: 'bit-rot', at: 30_000 + i * 100_000, until: 90_000 + i * 100_000, node: 0 },
-    { kind: 'latent-sector', at: 40_000 + i * 100_000, until: 95_000 + i * 100_000, nodes: [0] },
+    { kind: 'bit-rot', failsReads: true, at: 40_000 + i * 100_000, until: 95_000 + i * 100_000, node: 0 },
     { kind: 'rollback-disk', at: 50_000 + i * 100_000, until: 105_000 + i * 100_000, nodes: [0] },
     { kind: 'stalled-disk', at: 60_000 + i * 100_000, until: 64_000 + i * 100_000, nodes: [0] },
-    { kind: 'sync-hangs', at: 22_000 + i * 100_000, until: 28_000 + i * 100_000, nodes: [0] },
     {
       kind: 'crash',
       survives: SURVIVORS[i % SURVIVORS.length],

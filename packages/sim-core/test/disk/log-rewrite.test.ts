@@ -109,7 +109,7 @@ describe('rewriting a record', () => {
     disk.log('wal').append('a');
     syncNow(disk);
     expect(() => disk.log('wal').rewrite(2)).toThrow("log 'wal' has no record 2; expected 1 to 1");
-    disk.addConditions().writeErrors.push({ ppm: 1_000_000, prefix: '' });
+    disk.addConditions().errors.write.push({ ppm: 1_000_000, prefix: '' });
     expect(() => disk.log('wal').rewrite(1)).toThrow("EIO on write of log 'wal'");
     expect(disk.isClean).toBe(true);
   });

@@ -298,10 +298,10 @@ describe('a stalled disk', () => {
     expect(durableAt([{ ...stall, at: 400, until: 3_400 }], 1_000)).toBe(4_400);
   });
 
-  it('combined with sync-hangs delays a sync until both faults end', () => {
+  it('combined with another stall delays a sync until both faults end', () => {
     const faults = [
       { ...stall, at: 100, until: 3_000 },
-      { kind: 'sync-hangs', at: 200, until: 5_000, nodes: [0] },
+      { ...stall, at: 200, until: 5_000 },
     ];
     expect(durableAt(faults, 1_000)).toBe(6_000);
   });

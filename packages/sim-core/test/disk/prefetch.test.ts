@@ -69,7 +69,7 @@ describe('prefetch', () => {
     const world = worldOf({
       programs: [program],
       spec: { disk },
-      faults: [{ kind: 'read-errors', at: 1_000, until: 2_000, nodes: [0], ppm: 1_000_000 }],
+      faults: [{ kind: 'disk-errors', operation: 'read', at: 1_000, until: 2_000, nodes: [0], ppm: 1_000_000 }],
     });
     const file = hostOf(world, 0).disk.file('data');
     file.prefetch(0, 3, { type: 'Alarm' });

@@ -48,27 +48,11 @@ const threeRecords = (disk: Disk, round: string): void => {
 /** On a healthy disk, syncs take 1,000 microseconds. */
 const demonstrations: Record<string, Demonstration> = {
   'slow-disk': { fault: { nodes: [0], extraMicros: 500 }, measure: syncMicros, healthy: 1_000, faulty: 1_500 },
-  'disk-latency': {
-    fault: { nodes: [0], syncDelay: { kind: 'constant', micros: 300 }, writeDelay: { kind: 'constant', micros: 50 } },
-    measure: (world) => syncMicros(world) > 1_000,
-    healthy: false,
-    faulty: true,
-  },
   'stalled-disk': { fault: { nodes: [0] }, measure: syncs, healthy: [true, true], faulty: [false, false] },
-  'sync-hangs': { fault: { nodes: [0] }, measure: syncs, healthy: [true, true], faulty: [false, false] },
   'sync-lies': { fault: { nodes: [0] }, measure: syncs, healthy: [true, true], faulty: [true, false] },
   'sync-fails': { fault: { nodes: [0] }, measure: syncs, healthy: [true, true], faulty: [true, false] },
-  'read-errors': {
-    fault: { nodes: [0], ppm: 1_000_000 },
-    measure: (world) => {
-      hostOf(world, 0).disk.cell('read').write('sound');
-      return asProgram(world, (disk) => disk.cell('read').read());
-    },
-    healthy: 'sound',
-    faulty: 'EIO',
-  },
-  'write-errors': {
-    fault: { nodes: [0], ppm: 1_000_000 },
+  'disk-errors': {
+    fault: { nodes: [0], operation: 'write', ppm: 1_000_000 },
     measure: (world) => asProgram(world, (disk) => typeof disk.log('wal').append('a')),
     healthy: 'number',
     faulty: 'EIO',
@@ -97,6 +81,19 @@ const demonstrations: Record<string, Demonstration> = {
 };
 
 demonstrate(demonstrations);
+
+it.each([
+  ['read', ['EIO', 'number']],
+  ['write', ['sound', 'EIO']],
+])('disk errors on each %s leave the other operation alone', (operation, expected) => {
+  const fault = { kind: 'disk-errors', at: 5_000, nodes: [0], operation, ppm: 1_000_000 };
+  const world = holding([fault], (disk) => disk.cell('read').write('sound'));
+  world.runUntil(6_000);
+  expect([
+    asProgram(world, (disk) => disk.cell('read').read()),
+    asProgram(world, (disk) => typeof disk.log('wal').append('a')),
+  ]).toEqual(expected);
+});
 
 /** Builds a world in which the first node's test data is durable by 2,000 microseconds. */
 function holding(faults: readonly object[], write: (disk: Disk) => void): World {
@@ -217,8 +214,8 @@ describe('bit rot outside of cells', () => {
   });
 });
 
-describe('a latent sector', () => {
-  const fault = { kind: 'latent-sector', at: 5_000, until: 9_000, nodes: [0] };
+describe('bit rot with `failsReads`', () => {
+  const fault = { kind: 'bit-rot', failsReads: true, at: 5_000, until: 9_000, node: 0 };
   const write = (disk: Disk): void => {
     disk.cell('term').write(1);
     disk.log('wal').append('a');
@@ -273,7 +270,7 @@ describe('a latent sector', () => {
   it('records when there is no data to damage', () => {
     const world = worldWith([fault]);
     world.runUntil(6_000);
-    expect(world.results.tally.coverage.get('fault/latent-sector-found-nothing')).toBe(1);
+    expect(world.results.tally.coverage.get('fault/bit-rot-found-nothing')).toBe(1);
   });
 });
 
@@ -337,7 +334,7 @@ describe('misdirected writes', () => {
 });
 
 it('this file tests every kind of disk fault', () => {
-  const shown = [...Object.keys(demonstrations), 'bit-rot', 'wipe-disk', 'latent-sector', 'rollback-disk'];
+  const shown = [...Object.keys(demonstrations), 'bit-rot', 'wipe-disk', 'rollback-disk'];
   const kinds = FAULT_DEFINITIONS.filter(({ family }) => family === 'disks').map(({ kind }) => kind);
   expect(shown.toSorted()).toEqual(kinds.toSorted());
 });

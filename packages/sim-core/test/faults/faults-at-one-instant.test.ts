@@ -41,7 +41,7 @@ const isUp = (world: World, atMicros: number): boolean => {
 describe('two simultaneous faults of the same kind on one node', () => {
   it.each([
     ['bit-rot', { node: 0 }],
-    ['latent-sector', { nodes: [0] }],
+    ['bit-rot', { node: 0, failsReads: true }],
   ])('have their disk damage (%s) repaired separately', (kind, on) => {
     const faults = [
       { kind, at: AT, until: 10_000, cellPrefix: 'a', ...on },

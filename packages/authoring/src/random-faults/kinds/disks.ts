@@ -1,12 +1,7 @@
 /** Generators for disk faults. */
-import { MILLISECOND, SECOND, type DelayShape, type Fault, type Micros, type Target } from '@barksim/sim-core';
+import { MILLISECOND, SECOND, type Fault, type Micros, type Target } from '@barksim/sim-core';
 import { drawServer, drawServerId, drawServers, hasFeature, type FaultDrawing } from './drawing.ts';
 import type { Generators } from './generator.ts';
-
-const DRAWN_DELAYS: readonly DelayShape[] = [
-  { kind: 'exponential', minMicros: MILLISECOND, meanMicros: 10 * MILLISECOND, maxMicros: 200 * MILLISECOND },
-  { kind: 'heavy-tailed', minMicros: MILLISECOND, maxMicros: SECOND },
-];
 
 export const DISKS: Generators = {
   'slow-disk': {
@@ -16,14 +11,7 @@ export const DISKS: Generators = {
       return { nodes, extraMicros: drawing.random.int(5 * MILLISECOND, 300 * MILLISECOND) };
     },
   },
-  'disk-latency': {
-    drawFields(drawing) {
-      const syncDelay = drawing.random.pick(DRAWN_DELAYS);
-      return { nodes: drawServers(drawing), syncDelay };
-    },
-  },
   'stalled-disk': { drawFields: (drawing) => ({ nodes: drawServers(drawing) }) },
-  'sync-hangs': { drawFields: (drawing) => ({ nodes: drawServers(drawing) }) },
   'sync-fails': {
     drawFields(drawing) {
       const cache = drawing.random.pick(['kept', 'reverted'] as const);
@@ -49,13 +37,19 @@ export const DISKS: Generators = {
       return { ...fields, capacityBytes: random.int(1, 2 ** random.int(10, 18)) };
     },
   },
-  'read-errors': { drawFields: (drawing) => drawErrors(drawing, [5_000, 100_000]) },
-  'write-errors': { drawFields: (drawing) => drawErrors(drawing, [5_000, 100_000, 1_000_000]) },
+  'disk-errors': { drawFields: drawErrors },
   'misdirected-read': { drawFields: drawMisdirection },
   'misdirected-write': { drawFields: drawMisdirection },
   'sync-lies': { draw: drawLyingSyncs },
-  'bit-rot': { drawFields: (drawing) => ({ node: drawServer(drawing) }) },
-  'latent-sector': { drawFields: (drawing) => ({ nodes: [drawServer(drawing)], ...endBeforeRestarts(drawing) }) },
+  'bit-rot': {
+    drawFields(drawing) {
+      const node = drawServer(drawing);
+      // A Linux program's files have no sectors to lose.
+      const hasSectors = drawing.cluster.nodeKinds?.some(({ isBlackBox }) => isBlackBox === true) !== true;
+      if (!hasSectors || drawing.random.chance(600_000)) return { node };
+      return { node, failsReads: true, ...endBeforeRestarts(drawing) };
+    },
+  },
   'rollback-disk': {
     draw(drawing) {
       const { at, until } = drawing;
@@ -69,10 +63,12 @@ export const DISKS: Generators = {
   'wipe-disk': { drawFields: (drawing) => ({ nodes: [drawServerId(drawing)] }) },
 };
 
-function drawErrors(drawing: FaultDrawing, ppms: readonly number[]) {
+function drawErrors(drawing: FaultDrawing) {
+  const operation = drawing.random.pick(['read', 'write'] as const);
+  const ppm = drawing.random.pick(operation === 'read' ? [5_000, 100_000] : [5_000, 100_000, 1_000_000]);
   const nodes = drawServers(drawing);
   const restarts = mustRestart(drawing, nodes);
-  return { nodes, ppm: drawing.random.pick(ppms), ...endBeforeRestarts(drawing), ...(restarts && { restarts }) };
+  return { nodes, operation, ppm, ...endBeforeRestarts(drawing), ...(restarts && { restarts }) };
 }
 
 /** As after a `call-fault`, a Linux program needs a restart after a disk error, because it may stop serving. */

@@ -43,8 +43,8 @@ function explainFault({ fault }: FaultFact): string[] {
   if (fault.type !== 'planned') return [];
   const { plan, definition } = fault;
   if (plan.kind === 'sync-fails') return [FAILED_SYNC];
-  if (plan.kind === 'read-errors') return [FAILED_READ];
-  if (plan.kind === 'disk-full' || plan.kind === 'write-errors') return [FAILED_CALL];
+  if (plan.kind === 'disk-errors' && plan.operation === 'read') return [FAILED_READ];
+  if (plan.kind === 'disk-full' || plan.kind === 'disk-errors') return [FAILED_CALL];
   return definition?.damagesDurable === true ? [BROKEN_DISK] : [];
 }
 

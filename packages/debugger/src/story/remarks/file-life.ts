@@ -13,7 +13,7 @@ import type { OrderedLine } from '../sentences/call-lines.ts';
 
 const MAX_CALLS = 8;
 const MAX_FAILED_CALLS = 2;
-const FAILING: ReadonlySet<string> = new Set(['read-errors', 'write-errors', 'disk-full']);
+const FAILING: ReadonlySet<string> = new Set(['disk-errors', 'disk-full']);
 
 interface TimedCall {
   readonly at: Moment;

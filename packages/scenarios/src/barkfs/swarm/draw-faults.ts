@@ -42,7 +42,6 @@ function exceptionsFor(chunkServers: readonly NodeId[]): SwarmExceptions {
     // `drawClockDrift` draws these faults instead, to keep the drift within the bound.
     'clock-drift': false,
     'wipe-disk': { frequency: 'often', servers: chunkServers },
-    'latent-sector': { servers: chunkServers },
     'bit-rot': { frequency: 'often', draw: (drawing) => drawChunkRot(drawing, chunkServers) },
     'call-fault': { frequency: 'often', draw: drawInterruptedHandler },
   };
@@ -113,6 +112,7 @@ function drawInterruptedHandler(drawing: FaultDrawing, drawDefault: Parameters<D
 /** Corrupts a server's replica data or its metadata. Metadata is only read at boot, so that case adds a restart. */
 function drawChunkRot({ random, at, until }: FaultDrawing, chunkServers: readonly NodeId[]): Fault[] {
   const node = random.pick(chunkServers);
+  if (random.chance(180_000)) return [{ kind: 'bit-rot', node, failsReads: true, at, until }];
   if (random.chance(250_000)) {
     const restartAt = random.int(at, until - 1);
     return [

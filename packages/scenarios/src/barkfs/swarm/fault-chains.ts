@@ -21,7 +21,6 @@ type DrawLink = (target: Target, window: { readonly at: Micros; readonly until: 
 
 /** Faults that keep a chunk server from finishing its work before it is restarted. */
 const OBSTACLES: readonly DrawLink[] = [
-  ({ server }, window) => ({ kind: 'sync-hangs', nodes: [server], ...window }),
   ({ server }, window) => ({ kind: 'stalled-disk', nodes: [server], ...window }),
   ({ server }, window) => ({ kind: 'sync-fails', nodes: [server], ...window }),
   ({ server }, window) => ({ kind: 'disk-full', nodes: [server], ...window }),

@@ -33,7 +33,7 @@ const EXCEPTIONS: SwarmExceptions = {
   'sync-lies': false,
   'misdirected-write': false,
   'call-fault': {},
-  'bit-rot': { draw: drawRotInCellOrLog },
+  'bit-rot': { frequency: 'often', draw: drawRotInCellOrLog },
   'misdirected-read': { draw: drawMisdirectedCells },
 };
 
@@ -105,7 +105,8 @@ function serversOf({ raft }: RaftSettings): number[] {
 /** Corrupts Raft metadata or a log entry. For an entry, also restarts the node, which only reads its log at boot. */
 function drawRotInCellOrLog(drawing: FaultDrawing, drawDefault: Parameters<DrawFaults>[1]): readonly Fault[] {
   const { random, cluster, at, until } = drawing;
-  if (random.chance(400_000)) return drawDefault(drawing).map((fault) => ({ ...fault, cellPrefix: 'raft/' }) as Fault);
+  if (random.chance(600_000))
+    return drawDefault(drawing).map((fault) => ('failsReads' in fault ? fault : { ...fault, cellPrefix: 'raft/' }));
   const node = random.pick(cluster.servers);
   const crashesAt = Math.min(random.int(at, until - 1), cluster.endMicros - 2);
   const bootsAt = Math.min(crashesAt + random.int(1, 300 * MILLISECOND), cluster.endMicros - 1);

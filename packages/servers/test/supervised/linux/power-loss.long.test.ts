@@ -253,11 +253,15 @@ describe('a Node.js process', () => {
 
 describe('a disk fault', () => {
   it.each([
-    ['read-errors', '[failed][otherY][oldX]'],
-    ['write-errors', '[failed][old][otherY][old]'],
-  ] as const)('%s makes calls on matching files fail', async (kind, expected) => {
+    ['read', '[failed][otherY][oldX]'],
+    ['write', '[failed][old][otherY][old]'],
+  ] as const)('makes a %s on matching files fail', async (operation, expected) => {
     const phases = ['append a X; append folder/b Y; read a; read folder/b', 'read a'];
-    expect(await readsOf(phases, [{ kind, ...ALWAYS, until: SECOND, ppm: 1_000_000, prefix: 'a' }])).toBe(expected);
+    expect(
+      await readsOf(phases, [
+        { kind: 'disk-errors', operation, ...ALWAYS, until: SECOND, ppm: 1_000_000, prefix: 'a' },
+      ]),
+    ).toBe(expected);
   });
 
   it('makes syncs ineffective until a working sync covers the writes', async () => {

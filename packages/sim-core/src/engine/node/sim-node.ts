@@ -20,7 +20,7 @@ import { WorkQueue, type ParkedEvent } from './work-queue.ts';
 import { ORIGINAL_VERSION, type NodeSpec } from '../world-spec.ts';
 
 /** The disk faults whose effect is an error that the program sees. */
-const DISK_ERRORS: readonly string[] = ['read-errors', 'write-errors', 'disk-full', 'sync-fails'];
+const DISK_ERRORS: readonly string[] = ['disk-errors', 'disk-full', 'sync-fails'];
 
 /** A deploy's progress on one node. */
 export interface Replacement {

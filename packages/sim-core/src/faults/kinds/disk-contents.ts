@@ -1,9 +1,7 @@
 /** Disk faults that lose or damage data that the program believes is durable. */
 import { flipBit, loseSector, type Places } from '../../disk/damage-at-rest.ts';
-import type { SimDisk } from '../../disk/sim-disk.ts';
 import { losePower } from '../../engine/node/node-life.ts';
-import type { RandomStream } from '../../random/stream.ts';
-import { NODES_FIELD, type AnyFault, type FaultField, type FaultWindow, type Target } from '../../values/fault-data.ts';
+import { NODES_FIELD, type FaultField, type FaultWindow, type Target } from '../../values/fault-data.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
 import { flag, optional, type NodesFault } from '../fault-fields.ts';
 import { endOutages } from './crashes.ts';
@@ -17,25 +15,6 @@ const PLACE_FIELDS: readonly FaultField[] = ['cell', 'log', 'file'].map((type) =
     'all of them, but none if you set a different one of `cellPrefix`, `logPrefix` and `filePrefix`',
   ),
 );
-
-/** Builds the hooks for a fault that damages one piece of data on each disk, and repairs it when the fault ends. */
-function damageAtRest<F extends AnyFault>(
-  kind: string,
-  damage: (disk: SimDisk, fault: F, label: string, stream: RandomStream) => boolean,
-): Pick<FaultDefinition<F>, 'begin' | 'end'> {
-  return {
-    begin(fault, nodes, world) {
-      for (const { disk, name } of nodes) {
-        const stream = world.streams.stream(`fault/${kind}/${name}/${fault.at}`);
-        const isHit = damage(disk, fault, world.faults.labelOf(fault), stream);
-        world.results.tally.sometimes(isHit ? `effect/${kind}` : `fault/${kind}-found-nothing`);
-      }
-    },
-    end(fault, nodes, world) {
-      for (const { disk } of nodes) disk.repair(world.faults.labelOf(fault));
-    },
-  };
-}
 
 /**
  * Makes syncs report success without persisting anything. The first sync after the fault persists all cached writes.
@@ -65,39 +44,35 @@ const syncLies: FaultDefinition<SyncLiesFault> = {
 export interface BitRotFault extends FaultWindow, Places {
   readonly kind: 'bit-rot';
   readonly node: Target;
-  /** Corrupts the last record of a log, which programs may mistake for a torn write. Default: false. */
-  readonly hitsEnd?: boolean;
+  /** Makes the sector unreadable instead of flipping a bit, so that reads fail with EIO. Default: false. */
+  readonly failsReads?: boolean;
 }
 
 const bitRot: FaultDefinition<BitRotFault> = {
   kind: 'bit-rot',
   family: 'disks',
-  summary: 'a bit flips in a file, log record or `disk.cell()` value, and stays flipped until the data is rewritten',
-  source: 'Bairavasundaram et al., An Analysis of Data Corruption in the Storage Stack, FAST 2008',
+  summary: 'a file, log record or `disk.cell()` value is damaged, and stays damaged until the data is rewritten',
+  source:
+    'Bairavasundaram et al., An Analysis of Data Corruption in the Storage Stack, FAST 2008; latent sector errors',
   fields: [
     { name: 'node', type: 'target', description: 'affected node' },
     ...PLACE_FIELDS,
     flag('hitsEnd', 'the last record of a log is corrupted instead of a random one'),
+    flag('failsReads', 'instead of a bit flipping, a sector becomes unreadable (EIO)'),
   ],
   damagesDurable: true,
   impairs: ({ node }) => [node],
-  ...damageAtRest<BitRotFault>('bit-rot', flipBit),
-};
-
-/** Makes one piece of data unreadable until it is rewritten or the fault ends. */
-export interface LatentSectorFault extends NodesFault, Places {
-  readonly kind: 'latent-sector';
-}
-
-const latentSector: FaultDefinition<LatentSectorFault> = {
-  kind: 'latent-sector',
-  family: 'disks',
-  summary: 'reads of one log record, file sector or `disk.cell()` value fail with EIO, until the data is rewritten',
-  source: 'Bairavasundaram et al., An Analysis of Latent Sector Errors in Disk Drives, SIGMETRICS 2007',
-  fields: [NODES_FIELD, ...PLACE_FIELDS],
-  damagesDurable: true,
-  impairs: ({ nodes }) => nodes,
-  ...damageAtRest<LatentSectorFault>('latent-sector', loseSector),
+  begin(fault, nodes, world) {
+    const damage = fault.failsReads === true ? loseSector : flipBit;
+    for (const { disk, name } of nodes) {
+      const stream = world.streams.stream(`fault/bit-rot/${name}/${fault.at}`);
+      const isHit = damage(disk, fault, world.faults.labelOf(fault), stream);
+      world.results.tally.sometimes(isHit ? 'effect/bit-rot' : 'fault/bit-rot-found-nothing');
+    }
+  },
+  end(fault, nodes, world) {
+    for (const { disk } of nodes) disk.repair(world.faults.labelOf(fault));
+  },
 };
 
 /**
@@ -149,4 +124,4 @@ const wipeDisk: FaultDefinition<WipeDiskFault> = {
   end: endOutages,
 };
 
-export const DISK_CONTENT_KINDS = [syncLies, bitRot, latentSector, rollbackDisk, wipeDisk];
+export const DISK_CONTENT_KINDS = [syncLies, bitRot, rollbackDisk, wipeDisk];

@@ -1,6 +1,5 @@
 /** Disk faults that cause reads, writes and syncs to slow down, fail or hit the wrong location. */
 import { restartAfterError } from '../../engine/node/node-life.ts';
-import type { DelayShape } from '../../random/delay.ts';
 import { NODES_FIELD, type FaultField } from '../../values/fault-data.ts';
 import type { Micros } from '../../values/time.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
@@ -13,7 +12,7 @@ export interface OperationFilter {
 }
 
 /** Returns the fault fields that select which reads or writes are affected. */
-function operationFields(operation: 'read' | 'write'): readonly FaultField[] {
+function operationFields(operation: string): readonly FaultField[] {
   return [
     { name: 'ppm', type: 'ppm', description: `probability per ${operation}` },
     {
@@ -25,14 +24,14 @@ function operationFields(operation: 'read' | 'write'): readonly FaultField[] {
   ];
 }
 
-export interface DiskErrorFault extends NodesFault {
+export interface RestartingFault extends NodesFault {
   /** Restarts the affected programs at the end, because many storage engines refuse all requests after a disk error. */
   readonly restarts?: boolean;
 }
 
 const RESTARTS_FIELD = flag('restarts', 'programs that got a disk error are restarted when the fault ends');
 
-const RESTARTING: Pick<FaultDefinition<DiskFullFault | ReadErrorsFault | WriteErrorsFault>, 'problem' | 'end'> = {
+const RESTARTING: Pick<FaultDefinition<DiskFullFault | DiskErrorsFault>, 'problem' | 'end'> = {
   problem({ restarts, until }) {
     if (restarts !== true || until !== undefined) return undefined;
     return 'restarts applies when the fault ends, but it never does: add `until`';
@@ -58,28 +57,6 @@ const slowDisk: FaultDefinition<SlowDiskFault> = {
   },
 };
 
-export interface DiskLatencyFault extends NodesFault {
-  readonly kind: 'disk-latency';
-  readonly syncDelay?: DelayShape;
-  readonly writeDelay?: DelayShape;
-}
-
-const diskLatency: FaultDefinition<DiskLatencyFault> = {
-  kind: 'disk-latency',
-  family: 'disks',
-  summary: 'syncs take a random amount of extra time',
-  source: 'Hao et al., The Tail at Store, FAST 2016; turmoil: io_latency',
-  fields: [
-    NODES_FIELD,
-    optional('syncDelay', 'delay', 'extra delay per sync', 'none'),
-    optional('writeDelay', 'delay', 'extra delay per write being synced', 'none'),
-  ],
-  applyToDisk({ syncDelay, writeDelay }, disk) {
-    if (syncDelay !== undefined) disk.addConditions().syncDelays.push(syncDelay);
-    if (writeDelay !== undefined) disk.addConditions().writeDelays.push(writeDelay);
-  },
-};
-
 /** Suspends any sync in progress until the fault ends, when it picks up where it left off. New disk reads wait too. */
 export interface StalledDiskFault extends NodesFault {
   readonly kind: 'stalled-disk';
@@ -97,26 +74,6 @@ const stalledDisk: FaultDefinition<StalledDiskFault> = {
   },
   begin(_fault, nodes, world) {
     for (const { disk } of nodes) disk.syncTimer.stall(world.nowMicros);
-  },
-  end(_fault, nodes, world) {
-    for (const { disk } of nodes) disk.resume(world.nowMicros);
-  },
-};
-
-/** Blocks new syncs. Unlike `stalled-disk`, it lets a sync that is already in progress complete. */
-export interface SyncHangsFault extends NodesFault {
-  readonly kind: 'sync-hangs';
-}
-
-const syncHangs: FaultDefinition<SyncHangsFault> = {
-  kind: 'sync-hangs',
-  family: 'disks',
-  summary: 'new syncs hang until the fault ends',
-  source: 'hung network block devices and firmware; Huang et al., Gray Failure, HotOS 2017',
-  fields: [NODES_FIELD],
-  impairs: ({ nodes }) => nodes,
-  applyToDisk(_fault, disk) {
-    disk.addConditions().hangs += 1;
   },
   end(_fault, nodes, world) {
     for (const { disk } of nodes) disk.resume(world.nowMicros);
@@ -155,7 +112,7 @@ const syncFails: FaultDefinition<SyncFailsFault> = {
 };
 
 /** Limits disk space, as measured by `estimateBytes`. Truncating, deleting and writing smaller values still work. */
-export interface DiskFullFault extends DiskErrorFault {
+export interface DiskFullFault extends RestartingFault {
   readonly kind: 'disk-full';
   readonly capacityBytes?: number;
   /** Gives the disk its space back after this time, so that a program keeps running for a while before `restarts`. */
@@ -188,39 +145,27 @@ const diskFull: FaultDefinition<DiskFullFault> = {
   },
 };
 
-/** Makes reads fail at random, so retrying the same read may succeed. */
-export interface ReadErrorsFault extends DiskErrorFault, OperationFilter {
-  readonly kind: 'read-errors';
+/** Makes reads or writes fail at random, so a retry may succeed. Truncations and removals count as writes. */
+export interface DiskErrorsFault extends RestartingFault, OperationFilter {
+  readonly kind: 'disk-errors';
+  readonly operation: 'read' | 'write';
 }
 
-const readErrors: FaultDefinition<ReadErrorsFault> = {
-  kind: 'read-errors',
+const diskErrors: FaultDefinition<DiskErrorsFault> = {
+  kind: 'disk-errors',
   family: 'disks',
-  summary: 'some reads fail with EIO',
-  source: 'Bairavasundaram et al., An Analysis of Latent Sector Errors in Disk Drives, SIGMETRICS 2007',
-  fields: [NODES_FIELD, ...operationFields('read'), RESTARTS_FIELD],
-  ...RESTARTING,
-  impairs: ({ nodes }) => nodes,
-  applyToDisk({ ppm, prefix = '' }, disk) {
-    disk.addConditions().readErrors.push({ ppm, prefix });
-  },
-};
-
-/** Makes writes, truncations and removals fail at random. */
-export interface WriteErrorsFault extends DiskErrorFault, OperationFilter {
-  readonly kind: 'write-errors';
-}
-
-const writeErrors: FaultDefinition<WriteErrorsFault> = {
-  kind: 'write-errors',
-  family: 'disks',
-  summary: 'some writes fail with EIO and change nothing',
+  summary: 'some reads or writes fail with EIO and change nothing',
   source: 'Prabhakaran et al., IRON File Systems, SOSP 2005',
-  fields: [NODES_FIELD, ...operationFields('write'), RESTARTS_FIELD],
+  fields: [
+    NODES_FIELD,
+    { name: 'operation', type: 'choice', choices: ['read', 'write'], description: 'failing operation' },
+    ...operationFields('operation'),
+    RESTARTS_FIELD,
+  ],
   ...RESTARTING,
   impairs: ({ nodes }) => nodes,
-  applyToDisk({ ppm, prefix = '' }, disk) {
-    disk.addConditions().writeErrors.push({ ppm, prefix });
+  applyToDisk({ operation, ppm, prefix = '' }, disk) {
+    disk.addConditions().errors[operation].push({ ppm, prefix });
   },
 };
 
@@ -271,13 +216,10 @@ const misdirectedWrite: FaultDefinition<MisdirectedWriteFault> = {
 
 export const DISK_OPERATION_KINDS = [
   slowDisk,
-  diskLatency,
   stalledDisk,
-  syncHangs,
   syncFails,
   diskFull,
-  readErrors,
-  writeErrors,
+  diskErrors,
   misdirectedRead,
   misdirectedWrite,
 ];

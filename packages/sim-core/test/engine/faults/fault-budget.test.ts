@@ -27,7 +27,6 @@ const DAMAGING: readonly FaultKind[] = [
   'sync-lies',
   'sync-fails',
   'bit-rot',
-  'latent-sector',
   'misdirected-write',
 ];
 

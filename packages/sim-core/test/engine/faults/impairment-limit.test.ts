@@ -94,7 +94,7 @@ describe('an impairment limit', () => {
       start: (host) => void host.after(100_000, { type: 'Tick' }),
     });
     const faults: readonly Fault[] = [
-      { kind: 'write-errors', at: 50_000, until: 110_000, nodes: [0], ppm: 1_000_000 },
+      { kind: 'disk-errors', operation: 'write', at: 50_000, until: 110_000, nodes: [0], ppm: 1_000_000 },
       { kind: 'crash', at: 500_000, until: 600_000, nodes: [1] },
       { kind: 'crash', at: 1_500_000, until: 1_600_000, nodes: [1] },
     ];

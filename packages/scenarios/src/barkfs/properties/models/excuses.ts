@@ -3,15 +3,22 @@
  * replica, for example, that doesn't justify losing its data.
  */
 import type { BarkfsOptions, ChunkMetadata } from '@barksim/barkfs-nodes/barkfs';
-import type { Fault, FaultKind, NodeId } from '@barksim/authoring';
+import type { Fault, NodeId } from '@barksim/authoring';
 import { targetsOf, type WorldView } from '@barksim/authoring/protocols';
 import { hadDiskFault } from '../../../disk-faults.ts';
 
 /**
- * Faults that can make a server lose a replica even though its disk isn't corrupt. A server gives up on a replica it
- * can't read, and a full disk can force it to delete a file before logging the deletion.
+ * Whether a fault can make a server lose a replica even though its disk isn't corrupt. A server gives up on a replica
+ * it can't read, and a full disk can force it to delete a file before logging the deletion.
  */
-const LIKE_DAMAGE: readonly FaultKind[] = ['read-errors', 'misdirected-read', 'disk-full'];
+function isLikeDamage(fault: Fault): boolean {
+  if (fault.kind === 'disk-errors') return fault.operation === 'read';
+  return fault.kind === 'misdirected-read' || fault.kind === 'disk-full';
+}
+
+function faultsOn(view: WorldView, server: NodeId): Fault[] {
+  return (view.startedFaults as readonly Fault[]).filter((fault) => targetsOf(fault).includes(server));
+}
 
 /** Returns the number of disks on which BarkFS promises to keep each acknowledged byte. */
 export function promisedCopies({ minReplicas }: BarkfsOptions, { replicationGoal }: ChunkMetadata): number {
@@ -24,7 +31,7 @@ export function requiredCopies(view: WorldView, options: BarkfsOptions, chunk: C
 }
 
 export function mayHaveCorruptReplicas(view: WorldView, server: NodeId): boolean {
-  return hadDiskFault(view, server, LIKE_DAMAGE);
+  return hadDiskFault(view, server) || faultsOn(view, server).some(isLikeDamage);
 }
 
 /**
@@ -37,14 +44,13 @@ export function mayHaveHealed(view: WorldView, { chunkServers }: BarkfsOptions):
 
 /** Whether a fault may have made some of the server's blocks unusable even though they are intact on disk. */
 export function mayHideBlocks(view: WorldView, server: NodeId): boolean {
-  const kinds: readonly string[] = [...LIKE_DAMAGE, 'latent-sector'];
-  return view.startedFaults.some((fault) => kinds.includes(fault.kind) && targetsOf(fault).includes(server));
+  return faultsOn(view, server).some((fault) => (fault.kind === 'bit-rot' ? fault.failsReads : isLikeDamage(fault)));
 }
 
 /** Returns the most bits that faults could have flipped in a file so far. Later writes may have restored them. */
 export function countFlips(view: WorldView, server: NodeId, file: string): number {
-  return (view.startedFaults as readonly Fault[]).filter(
-    (fault) => fault.kind === 'bit-rot' && fault.node === server && file.startsWith(fault.filePrefix ?? ''),
+  return faultsOn(view, server).filter(
+    (fault) => fault.kind === 'bit-rot' && fault.failsReads !== true && file.startsWith(fault.filePrefix ?? ''),
   ).length;
 }
 
