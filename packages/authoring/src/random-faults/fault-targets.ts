@@ -4,9 +4,6 @@ import type { SwarmCluster } from './kinds/drawing.ts';
 
 /** The facts about a cluster that are needed to draw its faults. */
 export interface FaultTargets extends Omit<SwarmCluster, 'trustsMonotonicClocks'> {
-  readonly versions: readonly string[];
-  /** Whether nodes limit how many messages they process. */
-  readonly hasCapacity: boolean;
   /** The servers that run the user's own code, as opposed to servers from `barksim/servers`. */
   readonly ownServers: readonly NodeId[];
   /** The servers whose monotonic clocks may start over at a reboot. The low-level node contract rules that out. */

@@ -68,9 +68,8 @@ function exceptionFor(
   targeter: CallTargeter | undefined,
 ): SwarmException | false {
   const { allowed, targets } = scenario;
-  const { versions, hasCapacity } = targets;
   const kind = definition.kind as FaultKind;
-  if (!allowed.draws(kind) || (kind === 'restart-as' && versions.length === 0)) return false;
+  if (!allowed.draws(kind)) return false;
   if (allowed.isDefault && allowed.steering?.isInSwarms(kind, targets) === false) return false;
   const servers = listTargets(definition, scenario);
   if (servers.length === 0 || (!allowed.namesKinds && explainFutility(kind, scenario) !== undefined)) return false;
@@ -78,7 +77,6 @@ function exceptionFor(
     kind === 'call-fault' ? { draw: ({ random, at }) => targeter!.drawOne(random, at) } : {};
   if (allowed.namesKinds || allowed.isDefault) return { ...usual, frequency: 'often', servers };
   // The scenario asked for all kinds, so only skip the ones that can't apply to it.
-  if (kind === 'slow-service' || kind === 'lost-workers') return hasCapacity && usual;
   if (definition.damagesDurable === true && allowed.mostDamaged(targets.servers) === 0) return false;
   return { ...usual, servers };
 }

@@ -32,6 +32,66 @@ it.each([
   expect(new Set(faults.map((fault) => 'capacityBytes' in fault))).toEqual(new Set(hasSpace));
 });
 
+/** Draws a kind 300 times for five servers. Returns the faults of each draw, which may last from 1 to 3 seconds. */
+function drawMany(kind: Fault['kind'], more: object = {}): any[][] {
+  const cluster: any = { nodeCount: 5, servers: [0, 1, 2, 3, 4], roles: [], endMicros: 4 * SECOND, ...more };
+  const drawing = { random: new SeededStreams('1').stream('faults'), cluster, at: SECOND, until: 3 * SECOND };
+  return Array.from({ length: 300 }, () => [...drawKind(builtInKind(kind), drawing)]);
+}
+
+it('a random partial partition can be a bridge, a chain or a ring', () => {
+  const countPeers = ({ pairs }: any, node: NodeId): number =>
+    4 - pairs.filter((pair: NodeId[]) => pair.includes(node)).length;
+  const shapes = drawMany('partial-partition').map(([fault]) =>
+    [0, 1, 2, 3, 4]
+      .map((node) => countPeers(fault, node))
+      .sort((a, b) => a - b)
+      .join(''),
+  );
+  expect(shapes).toEqual(expect.arrayContaining(['22224', '11222', '22222']));
+});
+
+it('random loss can come in bursts, or take the same links down repeatedly', () => {
+  const draws = drawMany('loss');
+  expect(draws.some(([fault]) => 'burstPpm' in fault)).toBe(true);
+  const [first, second] = draws.find((faults) => faults.length > 1)!;
+  expect(second).toEqual({ ...first, ppm: 1_000_000, at: second.at, until: second.until });
+  expect(second.at).toBeGreaterThan(first.until);
+});
+
+it('late copies of messages arrive before the faults end', () => {
+  const late = drawMany('duplication')
+    .flat()
+    .filter((fault) => 'afterMicros' in fault);
+  expect(late).not.toEqual([]);
+  expect(
+    late.filter(({ until, afterMicros, spreadMicros }) => until + afterMicros + spreadMicros > 4 * SECOND),
+  ).toEqual([]);
+});
+
+describe.each(['crash', 'kill'] as const)('a random %s', (kind) => {
+  it('can be a quick restart, a boot loop, or several outages that end together', () => {
+    const draws = drawMany(kind);
+    const pairs = draws.filter((faults) => faults.length > 1);
+    expect(draws.some(([{ at, until }]) => until === at + 1)).toBe(true);
+    expect(pairs.some(([first, second]) => first.nodes === second.nodes && first.until < second.at)).toBe(true);
+    expect(pairs.some(([first, second]) => first.at !== second.at && first.until === second.until)).toBe(true);
+  });
+
+  it('is a single outage if nodes are slow to boot', () => {
+    expect(drawMany(kind, { nodeKinds: [{ eventCost: 50 }] }).filter((faults) => faults.length > 1)).toEqual([]);
+  });
+});
+
+it.each(['crash', 'kill', 'loss', 'partial-partition'] as const)(
+  '%s only draws its own kind, within its time',
+  (kind) => {
+    const faults = drawMany(kind, { versions: ['next'] }).flat();
+    const isInTime = ({ at, until }: any): boolean => SECOND <= at && at < until && until <= 3 * SECOND;
+    expect(faults.filter((fault) => fault.kind !== kind || !isInTime(fault))).toEqual([]);
+  },
+);
+
 const END_MICROS = 3 * SECOND;
 const RECOVERY_MICROS = 100 * MILLISECOND;
 
@@ -54,13 +114,23 @@ function faultsDrawn(kind: Fault['kind']): Fault[] {
 }
 
 it('disk errors fit into a run that is too short for a restart', () => {
-  const faults = faultsDrawn('write-errors');
+  const faults = faultsDrawn('disk-errors');
   expect(faults).not.toEqual([]);
   expect(faults.filter((fault) => fault.at < 0 || ('until' in fault && fault.until! <= fault.at))).toEqual([]);
 });
 
-it('restart-as is not drawn if there is no version to start', () => {
-  expect(faultsDrawn('restart-as')).toEqual([]);
+it('a kill only switches versions if there are any, and then rolls back', () => {
+  expect(faultsDrawn('kill').filter((fault) => 'version' in fault)).toEqual([]);
+  expect(drawMany('kill', { versions: ['next'] }).find(([fault]) => 'version' in fault)).toMatchObject([
+    { version: 'next', at: SECOND },
+    { version: 'original', until: 3 * SECOND },
+  ]);
+});
+
+it('a slow node only gets a longer service time if the servers have a capacity', () => {
+  const isScaled = (hasCapacity: boolean): boolean =>
+    drawMany('slow-node', { hasCapacity }).some(([fault]) => 'percent' in fault);
+  expect([isScaled(false), isScaled(true)]).toEqual([false, true]);
 });
 
 function worldWith(faults: readonly Fault[], limits: readonly ImpairmentLimit[]): World {
@@ -75,14 +145,12 @@ function worldWith(faults: readonly Fault[], limits: readonly ImpairmentLimit[])
   return world;
 }
 
-/** Returns random faults of every kind that doesn't require node capacity or versions. */
+/** Returns random faults of every kind that applies to state machines. */
 function drawFaults(seed: number): Fault[] {
   const random = new SeededStreams(`${seed}`).stream('faults');
   const servers = [0, 1, 2, 3, 4];
   const cluster = { nodeCount: 5, servers, roles: [], endMicros: END_MICROS, trustsMonotonicClocks: false };
-  const kinds = BUILT_IN_KINDS.filter(
-    ({ kind, family, needs }) => family !== 'load' && kind !== 'restart-as' && needs === undefined,
-  );
+  const kinds = BUILT_IN_KINDS.filter(({ needs }) => needs === undefined);
   return Array.from({ length: 12 }, () => {
     const at = random.int(0, 2 * SECOND);
     const until = at + random.int(MILLISECOND, SECOND / 2);
@@ -97,10 +165,7 @@ function isStopped({ nodes }: World, node: NodeId): boolean {
 
 function isCut({ network }: World, from: NodeId, to: NodeId): boolean {
   const link = network.link(from, to);
-  return (
-    link.cutBy.length > 0 ||
-    (link.hasImpairments && link.impairments.blockedBy.length + link.impairments.flaps.length > 0)
-  );
+  return link.cutBy.length > 0 || (link.hasImpairments && link.impairments.blockedBy.length > 0);
 }
 
 /** Whether both nodes are up and can reach each other. */

@@ -34,8 +34,10 @@ export interface SwarmCluster {
   readonly losable?: { readonly groups: readonly (readonly NodeId[])[]; readonly count: number } | undefined;
   /** The kind of each node, by id. Default: state machines. */
   readonly nodeKinds?: readonly NodeKind[];
-  /** The program versions that a `restart-as` fault can switch a node to. Required if that fault is enabled. */
+  /** The program versions that a `kill` fault can restart any server with. Default: none. */
   readonly versions?: readonly string[];
+  /** Whether every server has a `capacity`, whose service time a `slow-node` fault can scale. Default: false. */
+  readonly hasCapacity?: boolean;
   /**
    * The node groups that a `deploy` fault can redeploy, each with the program versions that it can switch to. Default:
    * all servers, as one group.
@@ -108,4 +110,14 @@ export function drawEveryNode({ random, cluster }: FaultDrawing): NodeId[] {
 
 export function allNodes({ nodeCount }: Pick<SwarmCluster, 'nodeCount'>): NodeId[] {
   return Array.from({ length: nodeCount }, (_, node) => node);
+}
+
+/** Returns up to `most` evenly spaced time windows. The first starts at `at`, and none ends after `until`. */
+export function repeatWindow(
+  { at, until }: FaultDrawing,
+  { lengthMicros, gapMicros, most }: { lengthMicros: Micros; gapMicros: Micros; most: number },
+): { at: Micros; until: Micros }[] {
+  return Array.from({ length: most }, (_, position) => at + position * (lengthMicros + gapMicros))
+    .filter((start) => start < until)
+    .map((start) => ({ at: start, until: Math.min(start + lengthMicros, until) }));
 }

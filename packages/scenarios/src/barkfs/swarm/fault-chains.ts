@@ -21,7 +21,6 @@ type DrawLink = (target: Target, window: { readonly at: Micros; readonly until: 
 
 /** Faults that keep a chunk server from finishing its work before it is restarted. */
 const OBSTACLES: readonly DrawLink[] = [
-  ({ server }, window) => ({ kind: 'sync-hangs', nodes: [server], ...window }),
   ({ server }, window) => ({ kind: 'stalled-disk', nodes: [server], ...window }),
   ({ server }, window) => ({ kind: 'sync-fails', nodes: [server], ...window }),
   ({ server }, window) => ({ kind: 'disk-full', nodes: [server], ...window }),
@@ -69,7 +68,7 @@ function drawThreeFaults(target: Target): Fault[] {
     const until = lossAt + random.int(10, 100) * MILLISECOND;
     faults.push(
       random.pick(obstacles)(target, { at, until: random.pick([restartAt, lossAt]) }),
-      { kind: 'restart', nodes: [server], loss: 'process', at: restartAt },
+      { kind: 'kill', nodes: [server], at: restartAt, until: restartAt + 1 },
       random.pick(INTERRUPTIONS)(target, { at: lossAt, until }),
     );
     at = until + random.int(200, 800) * MILLISECOND;
@@ -84,7 +83,7 @@ function drawThreeFaults(target: Target): Fault[] {
 function drawLateMessages({ random, server, masters }: Target): Fault[] {
   const afterMicros = random.pick([200, 500, 1_000]) * MILLISECOND;
   const window = { at: 0, until: QUIET_FROM_MICROS - 2 * afterMicros };
-  const replay = { kind: 'replay', ppm: 1_000_000, afterMicros, spreadMicros: afterMicros, ...window } as const;
+  const replay = { kind: 'duplication', ppm: 1_000_000, afterMicros, spreadMicros: afterMicros, ...window } as const;
   const faults: Fault[] = [{ ...replay, from: masters, to: [server] }];
   if (random.chance(300_000)) faults.push({ ...replay, from: [server], to: masters });
   const times = { first: SECOND, gap: [50, 400, MILLISECOND], endMicros: window.until } as const;

@@ -33,12 +33,9 @@ const EXCEPTIONS: SwarmExceptions = {
   'sync-lies': false,
   'misdirected-write': false,
   'call-fault': {},
-  'bit-rot': { draw: drawRotInCellOrLog },
+  'bit-rot': { frequency: 'often', draw: drawRotInCellOrLog },
   'misdirected-read': { draw: drawMisdirectedCells },
 };
-
-/** Excludes the faults that only affect servers with limited capacity. */
-const WITHOUT_LOAD: SwarmExceptions = { 'slow-service': false, 'lost-workers': false };
 
 export const SWARM_FAULT_KINDS = drawnKinds(EXCEPTIONS);
 
@@ -48,6 +45,7 @@ const ROLES = ['leader', 'leader', 'leader', 'leader', 'leader', 'best-follower'
 export function drawFaults(streams: RandomStreams, settings: RaftSettings): Fault[] {
   const { clusterSize, electionTimeoutMinMicros, electionTimeoutMaxMicros, readMode } = settings.raft;
   const unordered = unorderedServersOf(settings);
+  const hasCapacity = settings.capacity !== undefined;
   return drawSwarmFaults(streams, {
     nodeCount: clusterSize + settings.clientCount,
     servers: serversOf(settings),
@@ -56,9 +54,10 @@ export function drawFaults(streams: RandomStreams, settings: RaftSettings): Faul
     decisiveMicros: [electionTimeoutMinMicros, electionTimeoutMaxMicros],
     trustsMonotonicClocks: readMode === 'lease',
     versions: [NEXT_VERSION],
+    hasCapacity,
     exceptions: {
       ...EXCEPTIONS,
-      ...(settings.capacity === undefined ? WITHOUT_LOAD : {}),
+      'slow-node': { frequency: hasCapacity ? 'often' : 'rarely' },
       'sync-fails': unordered.length > 0 && { frequency: 'often', servers: unordered },
     },
   });
@@ -106,7 +105,8 @@ function serversOf({ raft }: RaftSettings): number[] {
 /** Corrupts Raft metadata or a log entry. For an entry, also restarts the node, which only reads its log at boot. */
 function drawRotInCellOrLog(drawing: FaultDrawing, drawDefault: Parameters<DrawFaults>[1]): readonly Fault[] {
   const { random, cluster, at, until } = drawing;
-  if (random.chance(400_000)) return drawDefault(drawing).map((fault) => ({ ...fault, cellPrefix: 'raft/' }) as Fault);
+  if (random.chance(600_000))
+    return drawDefault(drawing).map((fault) => ('failsReads' in fault ? fault : { ...fault, cellPrefix: 'raft/' }));
   const node = random.pick(cluster.servers);
   const crashesAt = Math.min(random.int(at, until - 1), cluster.endMicros - 2);
   const bootsAt = Math.min(crashesAt + random.int(1, 300 * MILLISECOND), cluster.endMicros - 1);

@@ -32,7 +32,7 @@ describe('an impairment limit', () => {
       { kind: 'crash', at: 100_000, until: 200_000, nodes: [0] },
       { kind: 'pause', at: 150_000, until: 160_000, nodes: [1] },
       { kind: 'kill', at: 250_000, until: 260_000, nodes: [1] },
-      { kind: 'restart', at: 270_000, nodes: [0] },
+      { kind: 'kill', at: 270_000, until: 270_001, nodes: [0] },
       { kind: 'isolation', at: 400_000, until: 500_000, nodes: [1] },
     ];
     expect(startedAt(faults)).toEqual([100_000, 270_000, 400_000]);
@@ -75,7 +75,7 @@ describe('an impairment limit', () => {
     ['one node of a separated pair', { kind: 'partial-partition', at: 0, pairs: [[0, 1]] }, 1],
     ['one node that several others cannot reach', { kind: 'one-way-partition', at: 0, from: [0], to: [1, 2, 3] }, 1],
     ['nodes behind links that lose every message', { kind: 'loss', at: 0, ppm: 1_000_000, to: [0, 1] }, 2],
-    ['nodes behind clogged links', { kind: 'clog', at: 0 }, 4],
+    ['nodes whose messages are held', { kind: 'one-way-partition', hold: true, at: 0, from: [], to: [] }, 4],
   ])('counts %s as impaired', (_, fault, impaired) => {
     expect(startedAt([fault], [{ ...all, mostImpaired: impaired }])).toEqual([0]);
     expect(startedAt([fault], [{ ...all, mostImpaired: impaired - 1 }])).toEqual([]);
@@ -94,7 +94,7 @@ describe('an impairment limit', () => {
       start: (host) => void host.after(100_000, { type: 'Tick' }),
     });
     const faults: readonly Fault[] = [
-      { kind: 'write-errors', at: 50_000, until: 110_000, nodes: [0], ppm: 1_000_000 },
+      { kind: 'disk-errors', operation: 'write', at: 50_000, until: 110_000, nodes: [0], ppm: 1_000_000 },
       { kind: 'crash', at: 500_000, until: 600_000, nodes: [1] },
       { kind: 'crash', at: 1_500_000, until: 1_600_000, nodes: [1] },
     ];
