@@ -61,7 +61,6 @@ export default defineScenario({
   name: 'chain',
   duration: '5s',
   nodes: { server: [3, createServer()], client: [3, createClient()] },
-  faults: ['crash', 'partition', 'loss', 'slow-link', 'pause'],
   checks: [linearizable(), progress({ within: '1s' })],
   bugs: {
     'reads-anywhere': { client: createClient((servers, node) => node.random.pick(servers)) },

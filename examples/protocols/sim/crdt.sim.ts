@@ -73,7 +73,6 @@ export default defineScenario({
   name: 'crdt',
   duration: '2s',
   nodes: { replica: [3, createReplica()] },
-  faults: ['crash', 'partition', 'loss', 'duplication', 'reorder', 'pause'],
   checks: [
     always('no update is counted twice', ({ replica }) => {
       const updates = sum(replica.map(({ state }) => state.updates));

@@ -75,7 +75,6 @@ export default defineScenario({
   name: 'map-reduce',
   duration: '2s',
   nodes: { master: createMaster(), worker: [3, worker] },
-  faults: ['crash', 'partition', 'loss', 'slow-link', 'pause'],
   checks: [
     always('each count is right', ({ master }) => {
       const words = TEXTS.join(' ').split(' ');

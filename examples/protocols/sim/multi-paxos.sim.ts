@@ -80,7 +80,6 @@ export default defineScenario({
   name: 'multi-paxos',
   duration: '2s',
   nodes: { server: [3, createServer()] },
-  faults: ['crash', 'partition', 'loss', 'slow-link', 'pause'],
   checks: [
     always('all servers learn the same log', (_nodes, { node, memory }) => {
       for (const [slot, value] of Object.entries(node?.state.log ?? {})) {

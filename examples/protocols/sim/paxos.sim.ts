@@ -80,7 +80,6 @@ export default defineScenario({
   name: 'paxos',
   duration: '2s',
   nodes: { server: [5, server()] },
-  faults: ['crash', 'partition', 'loss', 'slow-link', 'pause'],
   explore: { timers: 2 },
   checks: [
     always('all nodes learn the same value', ({ server }) => {

@@ -96,7 +96,6 @@ export default defineScenario({
   duration: '5s',
   nodes: { monitor, server: [2, createServer()], client: [3, client] },
   network: { fifo: true },
-  faults: ['crash', 'partition', 'loss', 'slow-link', 'pause'],
   checks: [linearizable(), progress({ within: '1s' })],
   bugs: { 'obeys-old-primary': { server: createServer(() => true) } },
 });

@@ -92,7 +92,6 @@ export default defineScenario({
   name: 'sharding',
   duration: '5s',
   nodes: { server: [3, createServer()], balancer, client: [3, client] },
-  faults: ['crash', 'partition', 'loss', 'slow-link', 'pause'],
   checks: [linearizable(), progress({ within: '1s' })],
   bugs: {
     'forgets-requests': { server: createServer({ ...rules, pack: (shard) => ({ ...shard, done: {} }) }) },

@@ -148,6 +148,6 @@ it.each<[Options, Partial<Fault>, string | undefined]>([
   [{}, { kind: 'crash' }, undefined],
   [{ faults: ['duplication'] }, { kind: 'duplication' }, undefined],
 ])('with %o, a failure that needs %o suggests %s', (options, fault, option) => {
-  const sentences = scenarioOf(options).describeAssumptions!({ settings: null, faults: [fault as Fault] });
-  expect(sentences).toEqual(option === undefined ? [] : [expect.stringContaining(option)]);
+  const lines = scenarioOf(options).describeAssumptions!({ settings: null, faults: [fault as Fault] });
+  expect(lines.slice(1)).toEqual(option === undefined ? [] : [expect.stringContaining(option)]);
 });

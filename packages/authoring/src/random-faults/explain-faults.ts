@@ -37,17 +37,18 @@ function explainUntried(kind: FaultKind, allowed: FaultPlan, profiled: ProfiledS
   return (profiled && explainFutility(kind, profiled)) ?? 'run more seeds';
 }
 
-/** Returns a sentence for each assumption that would rule out one of a shrunk run's faults. */
+/** Returns two lines for each assumption that would rule out one of a shrunk run's faults: its words and its option. */
 export function describeAssumptions(allowed: FaultPlan, faults: readonly Fault[]): string[] {
   // The user has asked for every fault that the scenario lists.
   if (allowed.namesKinds || !allowed.isDrawn) return [];
-  const sentences = DEFAULT_FAULTS.flatMap(({ kind, assumption: usual }) => {
-    const needed = faults.filter((fault) => fault.kind === kind);
-    if (usual === undefined || needed.length === 0) return [];
-    const { words, option = `faults: { except: ['${kind}'] }` } = suggestBound(allowed, needed[0]!) ?? usual;
-    return `If your system may assume that ${words}, declare it with ${option}`;
-  });
-  return [...new Set(sentences)];
+  const options = new Map<string, string>();
+  for (const { kind, assumption } of DEFAULT_FAULTS) {
+    const needed = faults.find((fault) => fault.kind === kind);
+    if (assumption === undefined || needed === undefined) continue;
+    const { words, option = `faults: { except: ['${kind}'] }` } = suggestBound(allowed, needed) ?? assumption;
+    options.set(words, option);
+  }
+  return [...options].flatMap(([words, option]) => [`if your system may assume that ${words}, declare that:`, option]);
 }
 
 /** Returns a bound that rules out this fault, unless the scenario has declared its own. */

@@ -5,6 +5,7 @@ import {
   shuffled,
   type DelayShape,
   type Fault,
+  type Micros,
   type NodeId,
   type RandomStream,
   type Target,
@@ -97,11 +98,11 @@ function drawPartitionWindow({ random, at, until }: FaultDrawing, holdPpm = 150_
   return { at, until: until - healSpreadMicros, healSpreadMicros, ...hold };
 }
 
-const DRAWN_SHAPES: readonly DelayShape[] = [
+const DRAWN_SHAPES = [
   { kind: 'uniform', minMicros: MILLISECOND, maxMicros: 100 * MILLISECOND },
   { kind: 'heavy-tailed', minMicros: MILLISECOND, maxMicros: 800 * MILLISECOND },
   { kind: 'exponential', minMicros: MILLISECOND, meanMicros: 50 * MILLISECOND, maxMicros: 500 * MILLISECOND },
-];
+] as const satisfies readonly DelayShape[];
 
 const LINKS: Generators = {
   loss: {
@@ -119,24 +120,41 @@ const LINKS: Generators = {
   corruption: { drawFields: onLinks((random) => ({ ppm: random.pick([20_000, 200_000]) })) },
   duplication: {
     frequency: 'often',
-    drawFields: (drawing) => ({ ...drawCopies(drawing), ...drawLinks(drawing) }),
+    drawFields(drawing) {
+      const { random } = drawing;
+      const links = drawLinks(drawing);
+      if (random.chance(200_000)) {
+        // These copies arrive in a later term or lease.
+        const { delayMicros, until } = fitDelay(drawing, random.pick([30, 300, 1_200]) * MILLISECOND);
+        const spreadMicros = Math.floor(delayMicros / 3);
+        const ppm = random.pick([30_000, 300_000]);
+        return { ppm, afterMicros: delayMicros - spreadMicros, spreadMicros, until, ...links };
+      }
+      const { delayMicros, until } = fitDelay(drawing, random.pick([1, 30, 300, 1_500]) * MILLISECOND);
+      return { ppm: random.pick([50_000, 300_000, 1_000_000]), spreadMicros: delayMicros, until, ...links };
+    },
   },
   reorder: {
     frequency: 'often',
-    drawFields: onLinks((random) => ({
-      ppm: random.pick([50_000, 300_000, 800_000]),
-      windowMicros: random.pick([5, 50, 200, 1_000]) * MILLISECOND,
-    })),
+    drawFields(drawing) {
+      const { random } = drawing;
+      const { delayMicros, until } = fitDelay(drawing, random.pick([5, 50, 200, 1_000]) * MILLISECOND);
+      return { ppm: random.pick([50_000, 300_000, 800_000]), windowMicros: delayMicros, until, ...drawLinks(drawing) };
+    },
   },
   'slow-link': {
     frequency: 'often',
-    drawFields: onLinks((random) => {
-      if (random.chance(180_000)) return { delay: random.pick(DRAWN_SHAPES) };
+    drawFields(drawing) {
+      const { random, cluster, until } = drawing;
+      const delay = random.pick(DRAWN_SHAPES);
+      if (random.chance(180_000) && until + delay.maxMicros <= cluster.endMicros)
+        return { delay, ...drawLinks(drawing) };
       return {
         extraMicros: random.int(MILLISECOND, 200 * MILLISECOND),
         microsPerKilobyte: random.chance(300_000) ? random.pick([10, 200]) * MILLISECOND : 0,
+        ...drawLinks(drawing),
       };
-    }),
+    },
   },
   bandwidth: {
     drawFields: onLinks((random) => {
@@ -168,14 +186,10 @@ function drawFlapping(drawing: FaultDrawing): Fault[] {
   return windows.map((window) => ({ kind: 'loss', ppm: 1_000_000, ...links, ...window }));
 }
 
-/** Sometimes picks copies that arrive in a later term or lease, if they can all arrive by `endMicros`. */
-function drawCopies({ random, cluster, until }: FaultDrawing) {
-  const afterMicros = random.pick([20, 200, 800]) * MILLISECOND;
-  const spreadMicros = afterMicros / 2;
-  if (random.chance(200_000) && until + afterMicros + spreadMicros <= cluster.endMicros)
-    return { ppm: random.pick([30_000, 300_000]), afterMicros, spreadMicros };
-  const ppm = random.pick([50_000, 300_000, 1_000_000]);
-  return { ppm, spreadMicros: random.pick([1, 30, 300, 1_500]) * MILLISECOND };
+/** Shortens a delay and its fault, so that the last delayed message arrives before all faults have ended. */
+function fitDelay({ cluster: { endMicros }, at, until }: FaultDrawing, wantedMicros: Micros) {
+  const delayMicros = Math.min(wantedMicros, Math.floor((endMicros - at) / 2));
+  return { delayMicros, until: Math.min(until, endMicros - delayMicros) };
 }
 
 /** Wraps a fault generator to also pick the affected links. */

@@ -137,7 +137,10 @@ export function endProgram(node: SimNode, world: World, reason: ProgramEnd): voi
     return;
   }
   const tie = world.streams.stream(`schedule/restart/${node.name}`).next() >>> 12;
-  const delay = isReplaced ? SUCCESSOR_MICROS : restartDelayOf(node, world);
+  const usualDelay = isReplaced ? SUCCESSOR_MICROS : restartDelayOf(node, world);
+  // A stop after a disk error is part of the fault, so it's over when the faults are.
+  const leftMicros = world.quietFromMicros - world.nowMicros;
+  const delay = !isExit && leftMicros >= 0 ? Math.min(usualDelay, Math.max(1, leftMicros)) : usualDelay;
   world.queue.push(world.nowMicros + delay, tie, RESTART, node.id, 0, 0, 0, undefined);
 }
 
