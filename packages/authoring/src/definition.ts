@@ -99,11 +99,7 @@ export class Definition {
     const isFixed = typeof options.nodes !== 'function' && typeof options.checks !== 'function';
     const { kit } =
       isLazy && !isFixed ? {} : callOptions(locate, () => this.checksFor(this.#drawSettings(sampleStreams())));
-    this.faults = new FaultPlan(
-      this.faultOptions,
-      (kind) => kit?.survives(kind) ?? true,
-      () => this.extension,
-    );
+    this.faults = new FaultPlan(this.faultOptions, kit, () => this.extension);
     this.bugs = new BugList(options.bugs ?? {});
     this.fixedCluster = isFixed ? this.#createCluster({ settings: this.#lastChecks!.settings }) : undefined;
     if (this.fixedCluster !== undefined) bindGroups(this, this.#lastChecks!, this.fixedCluster);

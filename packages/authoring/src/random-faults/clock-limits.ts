@@ -4,7 +4,15 @@
  * Each node has an allowance for running ahead and one for running behind, and a fault never returns what it has used.
  * The limits therefore still hold after the shrinker has removed any of the faults.
  */
-import type { Fault, Micros, NodeId, RandomStream, Target } from '@barksim/sim-core';
+import {
+  MILLISECOND,
+  SECOND,
+  type Fault,
+  type Micros,
+  type NodeId,
+  type RandomStream,
+  type Target,
+} from '@barksim/sim-core';
 import type { FaultTargets } from './fault-targets.ts';
 import { MAX_STEP_MICROS } from './kinds/clocks.ts';
 import { allNodes, hasFeature } from './kinds/drawing.ts';
@@ -21,12 +29,17 @@ type DriftFault = Extract<Fault, { kind: 'clock-drift' }>;
 
 /** How much faster or slower chrony runs a clock to correct it, at most (`maxslewrate` in chrony.conf(5)). */
 const CHRONY_SLEW_PPM = 83_333;
+/** chrony accepts a time source that may be this far off (`maxdistance`). */
+const CHRONY_DISTANCE_MICROS: Micros = 3 * SECOND;
 const PPM = 1_000_000;
 
 /** Returns the sizes of the largest clock faults. */
-export function sizeClockFaults({ skewMicros, driftPpm }: ClockLimits, { endMicros }: Nodes) {
+export function sizeClockFaults({ skewMicros, driftPpm }: ClockLimits, nodes: Nodes) {
   // A backward step delays stored deadlines even in a correct program, so it must be short enough to wait out.
-  const usualStepMicros = Math.min(MAX_STEP_MICROS, Math.ceil(endMicros / 3_000) * 1_000);
+  // Processes get minutes to recover.
+  const thirdMicros = Math.ceil(nodes.endMicros / 3 / MILLISECOND) * MILLISECOND;
+  const leastMicros = hasFeature(nodes, 'long-timeouts') ? CHRONY_DISTANCE_MICROS : 0;
+  const usualStepMicros = Math.min(MAX_STEP_MICROS, Math.max(thirdMicros, leastMicros));
   return { maxDriftPpm: driftPpm ?? CHRONY_SLEW_PPM, maxStepMicros: skewMicros ?? usualStepMicros };
 }
 

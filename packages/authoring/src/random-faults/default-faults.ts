@@ -3,41 +3,62 @@
  * scenario skips the faults that can't affect it.
  */
 import type { FaultKind } from '@barksim/sim-core';
+import type { FaultFrequency } from './kinds/generator.ts';
+
+type Frequency = FaultFrequency | 'never';
 
 export interface DefaultFault {
   readonly kind: FaultKind;
+  /**
+   * How often ordinary and calm runs use this fault. Outages mask the faults that a system has to live with for a while,
+   * such as a drifting clock, so those get the calm runs. Default: often in both.
+   */
+  readonly frequencies?: readonly [ordinary: Frequency, calm: Frequency];
   /** What a passing campaign calls this fault if it didn't try it. Minor faults aren't mentioned. */
   readonly words?: string;
   /** If some correct protocols can't survive this fault: what they assume, and the option that declares it. */
   readonly assumption?: { readonly words: string; readonly option?: string };
 }
 
+const OUTAGE = { frequencies: ['often', 'never'] } as const;
+const SUBTLE = { frequencies: ['rarely', 'often'] } as const;
 const ORDERED = { words: 'messages arrive in order', option: 'network: { fifo: true }' };
 
 export const DEFAULT_FAULTS: readonly DefaultFault[] = [
-  { kind: 'crash', words: 'power losses' },
-  { kind: 'kill', words: 'kills' },
-  { kind: 'pause', words: 'pauses' },
-  { kind: 'deploy', words: 'deploys' },
+  { kind: 'crash', frequencies: ['often', 'rarely'], words: 'power losses' },
+  { kind: 'kill', frequencies: ['rarely', 'rarely'], words: 'kills' },
+  { kind: 'pause', ...OUTAGE, words: 'pauses' },
+  { kind: 'deploy', ...OUTAGE, words: 'deploys' },
   { kind: 'lost-member', words: 'a server that never returns' },
-  { kind: 'call-fault' },
-  { kind: 'partition', words: 'partitions' },
-  { kind: 'one-way-partition', words: 'one-way partitions', assumption: { words: 'links fail in both directions' } },
+  { kind: 'call-fault', ...OUTAGE },
+  { kind: 'partition', ...OUTAGE, words: 'partitions' },
+  {
+    kind: 'one-way-partition',
+    ...SUBTLE,
+    words: 'one-way partitions',
+    assumption: { words: 'links fail in both directions' },
+  },
   {
     kind: 'partial-partition',
+    ...SUBTLE,
     words: 'partial partitions',
     assumption: { words: 'two nodes that reach a third also reach each other' },
   },
-  { kind: 'loss', words: 'random message loss', assumption: { words: 'a working link loses no messages' } },
-  { kind: 'duplication', words: 'duplicates', assumption: { words: 'no message arrives twice' } },
-  { kind: 'reorder', words: 'reordering', assumption: ORDERED },
-  { kind: 'late-delivery', words: 'very late messages', assumption: ORDERED },
+  {
+    kind: 'loss',
+    frequencies: ['rarely', 'rarely'],
+    words: 'random message loss',
+    assumption: { words: 'a working link loses no messages' },
+  },
+  { kind: 'duplication', ...SUBTLE, words: 'duplicates', assumption: { words: 'no message arrives twice' } },
+  { kind: 'reorder', ...SUBTLE, words: 'reordering', assumption: ORDERED },
+  { kind: 'late-delivery', ...SUBTLE, words: 'very late messages', assumption: ORDERED },
   { kind: 'slow-link' },
-  { kind: 'connection-reset', words: 'connection resets' },
+  { kind: 'connection-reset', ...OUTAGE, words: 'connection resets' },
   { kind: 'refused-connections' },
   { kind: 'idle-drop' },
   { kind: 'clock-step', words: 'clock jumps', assumption: { words: 'wall clocks agree and never jump' } },
-  { kind: 'clock-drift', words: 'clock drift', assumption: { words: 'all clocks run at the same rate' } },
+  { kind: 'clock-drift', ...SUBTLE, words: 'clock drift', assumption: { words: 'all clocks run at the same rate' } },
   {
     kind: 'clock-reset',
     words: 'clocks that start over at a reboot',
@@ -45,3 +66,8 @@ export const DEFAULT_FAULTS: readonly DefaultFault[] = [
   },
   { kind: 'start-date' },
 ];
+
+export function findFrequency(kind: FaultKind, isCalm: boolean): Frequency {
+  const { frequencies = ['often', 'often'] } = DEFAULT_FAULTS.find((each) => each.kind === kind) ?? {};
+  return frequencies[isCalm ? 1 : 0]!;
+}

@@ -47,18 +47,13 @@ interface RunOptions {
 }
 
 /** Returns a seed's fault strategy, such as mixing faults at random or targeting specific calls. */
-export function runMixOf(
-  allowed: FaultPlan,
-  seed: string,
-  {
-    replicated = [],
-    areBlackBoxes,
-    hasFileCalls = false,
-  }: Pick<FaultTargets, 'replicated' | 'areBlackBoxes' | 'hasFileCalls'>,
-): RunMix {
+export function runMixOf(allowed: FaultPlan, seed: string, targets: Partial<FaultTargets>): RunMix {
+  const { replicated = [], areBlackBoxes, hasFileCalls = false, servers = [], peers = servers } = targets;
   const kinds = [...FAILOVER_KINDS, 'lost-member'] as const;
   const hasFailovers = replicated.length > 0 && kinds.some((kind) => allowed.draws(kind));
-  return areBlackBoxes === true ? mixOfBlackBoxes(seed, hasFailovers, hasFileCalls) : mixOf(seed, hasFailovers);
+  if (areBlackBoxes === true) return mixOfBlackBoxes(seed, hasFailovers, hasFileCalls);
+  // A kit's situations already test what calm runs would.
+  return mixOf(seed, hasFailovers, allowed.isDefault && !allowed.hasKit && peers.length > 1);
 }
 
 export function drawRunFaults(
@@ -107,7 +102,7 @@ function drawRunTriggers(random: RandomStream, { allowed, targets, protocol }: R
  * apply to state machines, and to Node.js processes that talk to each other.
  */
 function drawRounds(streams: RandomStreams, mix: RunMix, { targets, findRoundScope }: RunOptions): Rounds | undefined {
-  const scope = targets.peers?.length === 0 ? undefined : findRoundScope();
+  const scope = targets.peers?.length === 0 || mix.sort === 'calm' ? undefined : findRoundScope();
   if (scope === undefined) return undefined;
   const random = streams.stream('faults/rounds');
   const hasProcesses = targets.peers !== undefined;
@@ -128,7 +123,10 @@ function drawTimedFaults(streams: RandomStreams, mix: RunMix, run: RunOptions): 
   if (mix.sort === 'focus' && allowed.steering !== undefined)
     targeted = drawFocusedRun(random, takeTurn(FOCUSES, mix.place), runTargets);
   if (targeted.length > 0 && mix.sort !== 'targeted-and-swarm') return targeted;
-  return [...targeted, ...drawScenarioSwarm(streams, targets, { allowed, profile, targeter })];
+  return [
+    ...targeted,
+    ...drawScenarioSwarm(streams, targets, { allowed, profile, targeter, isCalm: mix.sort === 'calm' }),
+  ];
 }
 
 function runTargetsOf({ allowed, targets, profile, survivors }: RunOptions): FocusOptions {

@@ -50,6 +50,8 @@ export class FaultPlan {
   readonly isDefault: boolean;
   /** Whether the scenario's file system keeps writes in order. */
   readonly hasOrderedWrites: boolean;
+  /** Whether a check such as `raftKit` adds faults of its own. */
+  readonly hasKit: boolean;
   readonly clockLimits: ClockLimits;
   /** The kinds to draw. Undefined means all kinds. */
   readonly #named: readonly FaultKind[] | undefined;
@@ -62,13 +64,14 @@ export class FaultPlan {
   /** Throws ContractError if the options conflict. A kit removes the faults that it can't survive from `common`. */
   constructor(
     options: FaultOptions,
-    survives: (kind: FaultKind) => boolean,
+    kit: { survives(kind: FaultKind): boolean } | undefined,
     extension: () => FaultExtension | undefined,
   ) {
     this.#extension = extension;
+    this.hasKit = kit !== undefined;
     const { kinds: given = 'common', except = [], on, atMost = {}, timeouts } = options;
     this.isDefault = given === 'common';
-    const kinds = given === 'common' ? DEFAULT_KINDS.filter(survives) : given;
+    const kinds = given === 'common' ? DEFAULT_KINDS.filter((kind) => kit?.survives(kind) ?? true) : given;
     const listed: readonly (FaultKind | Fault)[] | undefined = kinds === 'all' ? undefined : kinds;
     this.#named = listed?.filter((kind) => typeof kind === 'string');
     const both = this.isDefault ? undefined : except.find((kind) => this.#named?.includes(kind));

@@ -2,21 +2,26 @@
 import { SeededStreams } from '@barksim/sim-core';
 
 /**
- * How a run chooses its faults, such as at random (`swarm`), on specific calls (`targeted`) or from one scripted
- * situation (`focus`). Some strategies work through a list of cases from one seed to the next. Their counter, called
- * `turn` or `place`, selects this run's case.
+ * How a run chooses its faults: at random (`swarm`), at random but with few outages (`calm`), on specific calls
+ * (`targeted`) or from one scripted situation (`focus`), among others. Some strategies work through a list of cases
+ * from one seed to the next. Their counter, called `turn` or `place`, selects this run's case.
  */
 export type RunMix =
-  | { readonly sort: 'swarm' | 'triggers' }
+  | { readonly sort: 'swarm' | 'calm' | 'triggers' }
   | { readonly sort: 'targeted' | 'targeted-and-swarm'; readonly turn: bigint }
   | { readonly sort: 'focus' | 'failovers'; readonly place: number };
 
 /** The `RunMix` strategies that consecutive seeds cycle through. In every second cycle, `focus` replaces `swarm`. */
 const SORTS = ['swarm', 'targeted', 'targeted-and-swarm', 'focus', 'targeted', 'targeted-and-swarm'] as const;
 
-/** Picks a seed's fault strategy. With `hasFailovers`, odd seeds force failovers and even seeds use `SORTS`. */
-export function mixOf(seed: string, hasFailovers: boolean): RunMix {
-  const number = numberOf(seed);
+/**
+ * Picks a seed's fault strategy. With `hasCalmRuns`, every sixth seed is calm. With `hasFailovers`, every second of the
+ * other seeds forces a failover. The rest use `SORTS`.
+ */
+export function mixOf(seed: string, hasFailovers: boolean, hasCalmRuns = false): RunMix {
+  const all = numberOf(seed);
+  if (hasCalmRuns && all % 6n === 5n) return { sort: 'calm' };
+  const number = hasCalmRuns ? all - all / 6n : all;
   if (!hasFailovers) return mixAt(number);
   return number % 2n === 0n ? mixAt(number / 2n) : { sort: 'failovers', place: Number((number / 2n) % 2n ** 32n) };
 }
@@ -27,11 +32,12 @@ export function mixOf(seed: string, hasFailovers: boolean): RunMix {
  */
 export function mixOfBlackBoxes(seed: string, hasFailovers: boolean, hasFileCalls = false): RunMix {
   const number = Number(numberOf(seed) % 2n ** 32n);
+  if (number % 8 === 7) return { sort: 'calm' };
   if (hasFileCalls && hasFailovers && number % 8 === 6) return { sort: 'targeted', turn: BigInt(number >>> 3) };
   if (hasFileCalls && !hasFailovers && [1, 2].includes(number % 4))
     return { sort: 'targeted', turn: BigInt(number >>> 1) };
   if (number % 2 === 0) return { sort: 'triggers' };
-  if (!hasFailovers || number % 8 === 7) return { sort: 'swarm' };
+  if (!hasFailovers) return { sort: 'swarm' };
   return { sort: 'failovers', place: (number >>> 1) - (number >>> 3) };
 }
 

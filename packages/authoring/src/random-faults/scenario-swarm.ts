@@ -1,10 +1,11 @@
 /** Tailors the random faults to a scenario, based on its `faults` option and what its nodes did in a fault-free run. */
 import type { Fault, FaultKind, NodeId, RandomStreams } from '@barksim/sim-core';
 import { fitClockFaults, sizeClockFaults } from './clock-limits.ts';
+import { findFrequency } from './default-faults.ts';
 import { drawSwarmFaults, type SwarmException } from './draw-swarm-faults.ts';
 import type { FaultPlan } from './fault-plan.ts';
 import type { FaultTargets } from './fault-targets.ts';
-import { explainFutility, findLosable, listTargets, type ProfiledScenario } from './fault-uses.ts';
+import { explainFutility, findLosable, listTargets } from './fault-uses.ts';
 import { builtInKind } from './kinds/built-in.ts';
 import { hasFeature } from './kinds/drawing.ts';
 import { drawKind, type DrawableKind } from './kinds/generator.ts';
@@ -15,6 +16,8 @@ interface SwarmScenario {
   readonly allowed: FaultPlan;
   readonly profile: ActivityProfile;
   readonly targeter: CallTargeter | undefined;
+  /** Whether the run has few outages. See `DefaultFault.frequencies`. */
+  readonly isCalm: boolean;
 }
 
 const ONLY_DATE_PPM = 330_000;
@@ -25,7 +28,7 @@ export function drawScenarioSwarm(
   all: FaultTargets,
   scenario: SwarmScenario,
 ): readonly Fault[] {
-  const { allowed, profile, targeter } = scenario;
+  const { allowed, profile } = scenario;
   const cluster = { ...(allowed.isDefault ? drawVictims(streams, all) : all), trustsMonotonicClocks: false };
   // Restarts hide most date bugs, so if a program uses local time, some runs only change the start date.
   if (cluster.usesLocalTime === true && allowed.draws('start-date')) {
@@ -34,7 +37,7 @@ export function drawScenarioSwarm(
       return drawKind(builtInKind('start-date'), { random, cluster, at: 0, until: cluster.endMicros });
   }
   const { definitions } = allowed;
-  const profiled = { allowed, profile, targets: cluster };
+  const profiled = { ...scenario, targets: cluster };
   const faults = drawSwarmFaults(streams, {
     ...cluster,
     ...sizeClockFaults(allowed.clockLimits, cluster),
@@ -42,7 +45,7 @@ export function drawScenarioSwarm(
     allowsKills: allowed.allowsKills,
     decisiveMicros: allowed.decisiveMicros(cluster, profile),
     definitions,
-    exceptions: Object.fromEntries(definitions.map((each) => [each.kind, exceptionFor(each, profiled, targeter)])),
+    exceptions: Object.fromEntries(definitions.map((each) => [each.kind, exceptionFor(each, profiled)])),
   });
   return fitClockFaults(streams.stream('faults/clock-limits'), faults, allowed.clockLimits, cluster);
 }
@@ -64,10 +67,9 @@ function drawVictims(streams: RandomStreams, targets: FaultTargets): FaultTarget
 
 function exceptionFor(
   definition: DrawableKind,
-  scenario: ProfiledScenario & { readonly targets: FaultTargets },
-  targeter: CallTargeter | undefined,
+  scenario: SwarmScenario & { readonly targets: FaultTargets },
 ): SwarmException | false {
-  const { allowed, targets } = scenario;
+  const { allowed, targets, targeter, isCalm } = scenario;
   const kind = definition.kind as FaultKind;
   if (!allowed.draws(kind)) return false;
   if (allowed.isDefault && allowed.steering?.isInSwarms(kind, targets) === false) return false;
@@ -75,7 +77,11 @@ function exceptionFor(
   if (servers.length === 0 || (!allowed.namesKinds && explainFutility(kind, scenario) !== undefined)) return false;
   const usual: SwarmException =
     kind === 'call-fault' ? { draw: ({ random, at }) => targeter!.drawOne(random, at) } : {};
-  if (allowed.namesKinds || allowed.isDefault) return { ...usual, frequency: 'often', servers };
+  if (allowed.namesKinds) return { ...usual, frequency: 'often', servers };
+  if (allowed.isDefault) {
+    const frequency = findFrequency(kind, isCalm);
+    return frequency !== 'never' && { ...usual, frequency, servers };
+  }
   // The scenario asked for all kinds, so only skip the ones that can't apply to it.
   if (definition.damagesDurable === true && allowed.mostDamaged(targets.servers) === 0) return false;
   return { ...usual, servers };

@@ -32,6 +32,8 @@ const FOCUSED_KINDS: readonly FaultKind[] = ['refused-connections', 'dead-connec
 /** Fault kinds to skip if all servers are Linux programs, because they would only affect the test's own client. */
 const CLIENT_KINDS: readonly FaultKind[] = ['idle-drop', 'stalls', 'no-keep-alive', 'dual-stack'];
 
+/** The minimum length of a calm run's fault period, because its faults need time to do harm. */
+const CALM_MICROS = 6 * SECOND;
 /** The minimum length of the fault period for a cluster of Linux programs, in election timeouts. */
 const MIN_TIMEOUTS = 10;
 
@@ -122,6 +124,7 @@ export class ServiceFaults implements FaultSteering {
     }
     if (mix.sort === 'failovers' || mix.sort === 'triggers')
       return { load: 'spread', minMicros: this.#faults.failoverMicros };
+    if (mix.sort === 'calm') return { load: 'spread', minMicros: CALM_MICROS };
     const focus = mix.sort === 'focus' ? takeTurn(FOCUSES, mix.place).item : undefined;
     const slowsCalls = focus === 'slow-calls' || focus === 'slow-sinks' || focus === 'busy-deploy';
     if (slowsCalls && this.#faults.draws('call-fault')) return { load: 'busy' };
