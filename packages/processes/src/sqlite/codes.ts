@@ -25,6 +25,8 @@ export const OPEN_CREATE = 0x4;
 export const OPEN_DELETEONCLOSE = 0x8;
 export const OPEN_URI = 0x40;
 export const OPEN_MAIN_JOURNAL = 0x800;
+export const OPEN_SUPER_JOURNAL = 0x4000;
+export const OPEN_WAL = 0x80000;
 
 export const FCNTL_FILE_POINTER = 7;
 export const FCNTL_PRAGMA = 14;

@@ -21,6 +21,8 @@ const MAX_PATH_BYTES = 512;
 /** The Unix epoch as a Julian day, in milliseconds. */
 const UNIX_EPOCH_MILLIS = 210_866_760_000_000n;
 
+const JOURNALS = code.OPEN_MAIN_JOURNAL | code.OPEN_SUPER_JOURNAL | code.OPEN_WAL;
+
 /** State shared by all connections to a file. */
 interface SharedFile {
   readonly locks: Set<FileLocks>;
@@ -34,6 +36,8 @@ export interface OpenFile {
   readonly regions: Pointer[];
   /** Whether the connection has run `PRAGMA synchronous = …`. */
   hasSynchronousSetting: boolean;
+  /** For a new journal or WAL, the directory that its first sync has to sync too. */
+  unsyncedDirectory: string | undefined;
 }
 
 /** A C struct member: either a number, or a function and the result code it returns if a system call fails. */
@@ -113,7 +117,7 @@ export class VirtualFileSystem {
       xRead: ['iiij:i', read, code.IOERR_READ],
       xWrite: ['iiij:i', write, code.IOERR_WRITE],
       xTruncate: ['ij:i', (file, size) => fs.ftruncateSync(descriptorOf(file), Number(size)), code.IOERR_TRUNCATE],
-      xSync: ['ii:i', (file) => fs.fsyncSync(descriptorOf(file)), code.IOERR_FSYNC],
+      xSync: ['ii:i', (file) => syncFile(this.files.get(file)!), code.IOERR_FSYNC],
       xFileSize: ['ii:i', (file, result) => this.#writeLong(result, sizeOf(file)), code.IOERR_FSTAT],
       xLock: ['ii:i', (file, level) => (locksOf(file).lock(level) ? code.OK : code.BUSY)],
       xUnlock: ['ii:i', (file, level) => locksOf(file).unlock(level)],
@@ -174,7 +178,14 @@ export class VirtualFileSystem {
     const { ino } = fs.fstatSync(descriptor);
     const { locks, regions } = this.#shared.get(ino) ?? { locks: new Set(), regions: [] };
     this.#shared.set(ino, { locks, regions });
-    this.files.set(file, { descriptor, locks: new FileLocks(guest, locks), regions, hasSynchronousSetting: false });
+    const isNewJournal = (flags & code.OPEN_CREATE) !== 0 && (flags & JOURNALS) !== 0;
+    this.files.set(file, {
+      descriptor,
+      locks: new FileLocks(guest, locks),
+      regions,
+      hasSynchronousSetting: false,
+      unsyncedDirectory: isNewJournal ? path.dirname(name) : undefined,
+    });
     wasm.writeIntegers(file, [this.#fileMethods]);
     if (result !== 0) wasm.writeIntegers(result, [flags]);
   }
@@ -189,10 +200,7 @@ export class VirtualFileSystem {
   #delete(name: string, syncsDirectory: boolean): number {
     if (fs.statSync(name, { throwIfNoEntry: false }) === undefined) return code.IOERR_DELETE_NOENT;
     fs.unlinkSync(name);
-    if (!syncsDirectory) return code.OK;
-    const directory = fs.openSync(path.dirname(name), 'r');
-    fs.fsyncSync(directory);
-    fs.closeSync(directory);
+    if (syncsDirectory) syncDirectory(path.dirname(name));
     return code.OK;
   }
 
@@ -233,4 +241,25 @@ function lockIndex(locks: FileLocks, first: number, count: number, flags: number
   if ((flags & code.SHM_UNLOCK) !== 0) locks.unlockSlots(slots);
   else if (!locks.lockSlots(slots, (flags & code.SHM_EXCLUSIVE) !== 0)) return code.BUSY;
   return code.OK;
+}
+
+/** Syncs a file, and the name of a new journal. Like `unixSync` in SQLite, ignores a failure to sync the name. */
+function syncFile(file: OpenFile): void {
+  fs.fsyncSync(file.descriptor);
+  const { unsyncedDirectory } = file;
+  file.unsyncedDirectory = undefined;
+  try {
+    if (unsyncedDirectory !== undefined) syncDirectory(unsyncedDirectory);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).syscall === undefined) throw error;
+  }
+}
+
+function syncDirectory(name: string): void {
+  const directory = fs.openSync(name, 'r');
+  try {
+    fs.fsyncSync(directory);
+  } finally {
+    fs.closeSync(directory);
+  }
 }

@@ -30,6 +30,16 @@ it.each([
   expect(output['main']!.at(-1)).toBe(kept);
 });
 
+it('syncs the directory with a new WAL, so that the journal of the switch to WAL mode stays deleted', async () => {
+  const main = `${OPEN}
+    db.exec('pragma synchronous = full; pragma journal_mode = wal; create table if not exists t (n)');
+    console.log(read('select count(*) from t'));
+    db.exec('insert into t values (1)');
+    setInterval(() => {}, 1_000);`;
+  const { output } = await runPrograms({ main }, { faults: [CRASH] });
+  expect(output['main']).toEqual(['0', '1']);
+});
+
 it.each(['delete', 'wal'])('keeps transactions atomic in journal mode %s when writes are reordered', async (mode) => {
   const main = `${OPEN}
     db.exec('pragma journal_mode = ${mode}; create table if not exists a (v); create table if not exists b (v)');
