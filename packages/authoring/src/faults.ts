@@ -81,7 +81,7 @@ export interface FaultLimits {
   readonly lost?: number;
   /**
    * Maximum difference between any two wall clocks, or between one of them and the true time. Default: each clock is
-   * off by up to 30 seconds, or by a third of the time until the faults end if that is less.
+   * off by up to 30 seconds, and less in a short run.
    */
   readonly clockSkew?: Exclude<Duration, number>;
   /** Maximum error in any clock's rate, in parts per million. Default: 83,333, which is chrony's fastest correction. */

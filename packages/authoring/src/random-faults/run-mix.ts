@@ -32,12 +32,12 @@ export function mixOf(seed: string, hasFailovers: boolean, hasCalmRuns = false):
  */
 export function mixOfBlackBoxes(seed: string, hasFailovers: boolean, hasFileCalls = false): RunMix {
   const number = Number(numberOf(seed) % 2n ** 32n);
-  if (number % 8 === 7) return { sort: 'calm' };
   if (hasFileCalls && hasFailovers && number % 8 === 6) return { sort: 'targeted', turn: BigInt(number >>> 3) };
   if (hasFileCalls && !hasFailovers && [1, 2].includes(number % 4))
     return { sort: 'targeted', turn: BigInt(number >>> 1) };
   if (number % 2 === 0) return { sort: 'triggers' };
   if (!hasFailovers) return { sort: 'swarm' };
+  if (number % 8 === 7) return { sort: 'calm' };
   return { sort: 'failovers', place: (number >>> 1) - (number >>> 3) };
 }
 

@@ -13,13 +13,19 @@ it('seeds cycle through the run types, and each type is numbered consecutively',
   expect(mixes.filter((_, seed) => seed % 3 === 0).join(', ')).toBe('swarm, focus 0, focus 1, focus 2, swarm, focus 3');
 });
 
+it('calm seeds come in between the others, and skip none of them', () => {
+  const mixes = firstMixes(24, (seed) => mixOf(seed, false, true));
+  expect(mixes.filter((_, seed) => seed % 6 === 5)).toEqual(['calm', 'calm', 'calm', 'calm']);
+  expect(mixes.filter((mix) => mix !== 'calm')).toEqual(firstMixes(20, (seed) => mixOf(seed, false)));
+});
+
 it('with replicated servers, odd seeds have failovers', () => {
   expect(firstMixes(4, (seed) => mixOf(seed, true))).toEqual(['swarm', 'failovers 0', 'targeted 0', 'failovers 1']);
 });
 
 it.each([
   [false, 'swarm, swarm, swarm, swarm, swarm'],
-  [true, 'failovers 0, failovers 1, failovers 2, swarm, failovers 3'],
+  [true, 'failovers 0, failovers 1, failovers 2, calm, failovers 3'],
 ])('with black boxes, even seeds have triggers (failovers: %s)', (hasFailovers, expected) => {
   const mixes = firstMixes(10, (seed) => mixOfBlackBoxes(seed, hasFailovers));
   expect(mixes).toEqual(expected.split(', ').flatMap((odd) => ['triggers', odd]));
