@@ -52,7 +52,7 @@ export const STEPS = [
   },
   {
     name: 'litmus',
-    updates: 'a failing seed for each litmus mistake on each kind of node, and their page',
+    updates: 'the first failing seed for each litmus mistake on each kind of node, and their page',
     line: tests('benchmarks/test/litmus.long.test.ts'),
   },
   {

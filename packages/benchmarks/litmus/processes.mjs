@@ -26,11 +26,11 @@ function programOf(store, kind, binaries) {
   return nodeProcess(`./stores/${name}.mjs`, { ...options, args: [kind] });
 }
 
-/** Sends a request to the store, and returns the version in its reply. */
-function ask(request) {
+/** Sends a request to a node, and returns the number in its reply. */
+export function ask(host, request) {
   return new Promise((resolve, reject) => {
     let reply = '';
-    const socket = net.connect(PORT, 'store').setTimeout(REPLY_MILLIS, () => socket.destroy());
+    const socket = net.connect(PORT, host).setTimeout(REPLY_MILLIS, () => socket.destroy());
     socket.on('error', () => {}).on('data', (bytes) => (reply += bytes));
     socket.on('close', () => {
       if (reply.endsWith('\n')) resolve(Number(reply.split(' ')[1]));
@@ -45,7 +45,7 @@ export function withProcess(store, { kind, faults, binaries, env }) {
   let confirmed = 0;
 
   async function check(request, minVersion, attempt) {
-    const version = await attempt(() => ask(request));
+    const version = await attempt(() => ask('store', request));
     const problem = findProblem(version, minVersion);
     assert.ok(problem === undefined, problem);
     confirmed = Math.max(confirmed, version);

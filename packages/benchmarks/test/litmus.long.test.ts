@@ -5,13 +5,13 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it, type TestContext } from 'vitest';
 import { seedsBelow, StoredRuns } from '../../../testing/stored-runs.ts';
-import { skipForMissing } from '../../../testing/test-kit.ts';
+import { isUpdatingSnapshots, skipForMissing } from '../../../testing/test-kit.ts';
 import {
   CASES,
   CELLS,
-  compileStores,
+  compilePrograms,
   detectorOf,
-  KINDS,
+  GROUPS,
   MAX_SEEDS,
   OPEN_CELLS,
   twinOf,
@@ -22,7 +22,7 @@ import { markdown } from '../src/script.ts';
 
 /** We aim to find every mistake within this many seeds. */
 const TARGET_SEEDS = 50;
-const PAGE = path.join(THIS_CHECKOUT, 'docs/internals/litmus.md');
+const PAGE = path.join(THIS_CHECKOUT, 'docs/reference/what-it-finds.md');
 const TABLES = /(?<=<!-- cases: begin -->).*(?=<!-- cases: end -->)/s;
 
 const seeds = new StoredRuns<string>(new URL('../golden/litmus-seeds.json', import.meta.url));
@@ -39,19 +39,24 @@ function needTools(context: TestContext, { caseName, kind }: Cell): void {
   if (kind !== 'linux' || isCompiled) return;
   if (process.platform !== 'linux' || spawnSync('cc', ['-E', '-'], { input: '#include <sqlite3.h>' }).status !== 0)
     skipForMissing(context, "a C compiler and SQLite's headers", 'run `npm run install-test-tools` on Linux');
-  compileStores(binaries);
+  compilePrograms(binaries);
   isCompiled = true;
+}
+
+async function findFirstSeed(cell: Cell, maxSeeds: number): Promise<string | undefined> {
+  const isShownBy = detectorOf(cell, binaries);
+  for (const seed of seedsBelow(maxSeeds)) if (await isShownBy(seed)) return seed;
+  return undefined;
 }
 
 /** Returns an early seed that shows the mistake. A cell can also be open because barksim refuses its scenario. */
 async function searchOpenCell(cell: Cell): Promise<string | undefined> {
   try {
-    const isShownBy = detectorOf(cell, binaries);
-    for (const seed of seedsBelow(TARGET_SEEDS)) if (await isShownBy(seed)) return seed;
+    return await findFirstSeed(cell, TARGET_SEEDS);
   } catch (error) {
     if ((error as Error).name !== 'ScenarioError') throw error;
+    return undefined;
   }
-  return undefined;
 }
 
 function describeCell(name: string, stored: Record<string, string | null>): string {
@@ -64,8 +69,11 @@ function describeCell(name: string, stored: Record<string, string | null>): stri
 describe('the litmus suite', () => {
   it.for(mistakes)('finds $name', async (cell, context) => {
     needTools(context, cell);
+    // The page shows the first failing seed, so a rewrite accepts no other, even if the stored one still fails.
+    const isRewrite = isUpdatingSnapshots(context);
+    const first = isRewrite ? await findFirstSeed(cell, MAX_SEEDS) : undefined;
     await seeds.replay(context, cell.name, {
-      isShownBy: detectorOf(cell, binaries),
+      isShownBy: isRewrite ? (seed) => seed === first : detectorOf(cell, binaries),
       candidates: () => seedsBelow(MAX_SEEDS),
       controlOf: (seed) => twinOf(cell, binaries)(seed),
     });
@@ -90,17 +98,23 @@ describe('the litmus suite', () => {
     const stored = seeds.read();
     const early = mistakes.filter(({ name }) => Number(stored[name]) < TARGET_SEEDS).length;
     const total = mistakes.length + openCells.length;
-    const seedRows = CASES.map(({ name }) => [
-      `\`${name}\``,
-      ...KINDS.map((kind) => describeCell(`${name}/${kind}`, stored)),
-    ]);
-    const caseRows = CASES.map(({ name, mistake, source }) => [`\`${name}\``, mistake, source]);
     const found = `barksim finds the mistake in ${mistakes.length} of ${total} cells`;
     const blocks = [
       [`${found}, ${early} of them within ${TARGET_SEEDS} seeds.`],
-      markdown(['case', ...KINDS], seedRows),
       openCells.map(({ name, whyOpen }) => `- \`${name}\` is open, because ${whyOpen}.`),
-      markdown(['case', 'mistake', 'source'], caseRows),
+      ...GROUPS.flatMap(({ title, kinds, cases }) => {
+        const seedRows = cases.map(({ name, mistake }) => [
+          `\`${name}\``,
+          mistake,
+          ...kinds.map((kind) => describeCell(`${name}/${kind}`, stored)),
+        ]);
+        return [[`### ${title}`], markdown(['case', 'mistake', ...kinds], seedRows)];
+      }),
+      ['### Sources'],
+      markdown(
+        ['case', 'source'],
+        CASES.map(({ name, source }) => [`\`${name}\``, source]),
+      ),
     ];
     const section = blocks.flatMap((lines) => (lines.length === 0 ? [] : lines.join('\n'))).join('\n\n');
     const page = fs.readFileSync(PAGE, 'utf8');

@@ -14,6 +14,8 @@ export interface LitmusCase {
   readonly source: string;
   readonly kinds: readonly string[];
   readonly buggy?: object;
+  /** The name of the check that the mistake breaks. Stores have `PROBLEMS` instead. */
+  readonly promise?: string;
 }
 
 export interface Cell {
@@ -28,7 +30,7 @@ export interface Cell {
 
 interface Suite {
   readonly CASES: readonly LitmusCase[];
-  readonly KINDS: readonly string[];
+  readonly GROUPS: readonly { title: string; kinds: readonly string[]; cases: readonly LitmusCase[] }[];
   readonly OPEN_CELLS: Readonly<Record<string, string>>;
   readonly PROBLEMS: Readonly<Record<string, string>>;
   scenarioOf(name: string, binaries: string): Scenario;
@@ -37,7 +39,7 @@ interface Suite {
 const load = (file: string): Promise<Suite> => import(new URL(file, DIRECTORY).href);
 const { scenarioOf } = await load('litmus.sim.mjs');
 const { PROBLEMS } = await load('versions.mjs');
-export const { CASES, KINDS, OPEN_CELLS } = await load('cases.mjs');
+export const { CASES, GROUPS, OPEN_CELLS } = await load('cases.mjs');
 
 export const CELLS: readonly Cell[] = CASES.flatMap(({ name: caseName, kinds, buggy }) =>
   kinds.map((kind) => {
@@ -46,8 +48,8 @@ export const CELLS: readonly Cell[] = CASES.flatMap(({ name: caseName, kinds, bu
   }),
 );
 
-/** Compiles the Linux stores into a folder. Throws if the compiler or SQLite's headers are missing. */
-export function compileStores(binaries: string): void {
+/** Compiles the Linux programs into a folder. Throws if the compiler or SQLite's headers are missing. */
+export function compilePrograms(binaries: string): void {
   // Under root, Linux programs run as another user.
   fs.chmodSync(binaries, 0o755);
   execFileSync('sh', [fileURLToPath(new URL('build.sh', DIRECTORY)), binaries], { stdio: 'pipe' });
@@ -59,11 +61,15 @@ export function twinOf(cell: Cell, binaries: string): (seed: string) => ReturnTy
   return (seed) => runSeed(scenario, seed);
 }
 
-/** Returns a function that checks whether a seed shows the mistake. Only lost or corrupt data counts. */
+/** Returns a function that checks whether a seed shows the mistake. Only the harm that the case is about counts. */
 export function detectorOf(cell: Cell, binaries: string): (seed: string) => Promise<boolean> {
   const scenario = scenarioOf(`${cell.name}/buggy`, binaries);
+  const { promise } = CASES.find(({ name }) => name === cell.caseName)!;
+  const harms = promise === undefined ? Object.values(PROBLEMS) : [promise];
   return async (seed) => {
     const { violations } = await runSeed(scenario, seed);
-    return violations.some(({ seen }) => Object.values(PROBLEMS).some((problem) => seen.includes(problem)));
+    return violations.some(({ property, seen }) =>
+      harms.some((harm) => property.includes(harm) || seen.includes(harm)),
+    );
   };
 }

@@ -1,7 +1,7 @@
 /** `npm run litmus`: measures how many seeds it takes to find each mistake, and checks the twins for false alarms. */
 import { withTemporaryFolder } from '../project-copy.ts';
 import { chooseNames, fail, readArguments, refuse, reportError } from '../script.ts';
-import { CASES, CELLS, compileStores, detectorOf, MAX_SEEDS, twinOf, type Cell } from './catalog.ts';
+import { CASES, CELLS, compilePrograms, detectorOf, MAX_SEEDS, twinOf, type Cell } from './catalog.ts';
 
 const options = readArguments('npm run litmus -- [CASE | CASE/KIND ...] [options]', {
   seeds: { default: MAX_SEEDS, min: 0, describe: 'maximum number of seeds per search; 0 runs only the twins' },
@@ -15,7 +15,7 @@ const names = chooseNames('case', options.names, known);
 const cells = CELLS.filter(({ name, caseName }) => names.includes(name) || names.includes(caseName));
 
 await withTemporaryFolder(async (binaries) => {
-  if (cells.some(({ kind }) => kind === 'linux')) compileStores(binaries);
+  if (cells.some(({ kind }) => kind === 'linux')) compilePrograms(binaries);
   for (const cell of cells) await measure(cell, binaries).catch(reportError);
 }).catch(reportError);
 
