@@ -20,12 +20,7 @@ const WITH_TCP = ['node', 'linux'];
  * The mistakes that barksim can't find yet, as lines such as `'disk/enospc/linux': 'its writes never fail'`. Once it
  * finds one, delete the line and run `npm run rewrite -- litmus`.
  */
-export const OPEN_CELLS = {
-  'net/earlier-incarnation/linux': 'it takes more than 150 seeds',
-  'net/one-way/node': 'it takes more than 150 seeds',
-  'net/bridge/node': 'it takes more than 150 seeds',
-  'clock/wall-clock-lease/node': 'it takes more than 150 seeds',
-};
+export const OPEN_CELLS = {};
 
 const ALICE = 'Pillai et al., All File Systems Are Not Created Equal, OSDI 2014';
 const SAFE_APPEND = 'append log; fsync log';
