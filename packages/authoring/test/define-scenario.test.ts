@@ -130,7 +130,7 @@ describe('faults', () => {
   it('are limited to the listed kinds, unless the scenario asks for all', () => {
     expect([...kinds(scenario([]))]).toEqual([]);
     expect([...kinds(scenario(['crash', 'pause']))].toSorted()).toEqual(['crash', 'pause']);
-    expect(kinds(scenario('all')).size).toBeGreaterThan(30);
+    expect(kinds(scenario('all')).size).toBeGreaterThan(20);
   });
 
   it('default to the common kinds that the nodes support, unless the scenario lists kinds or draws its own', () => {

@@ -401,7 +401,7 @@ it('never shows a slow reply before a call that started earlier', () => {
 it.each<[Fault, string]>([
   [
     { kind: 'slow-link', extraMicros: 125_673, microsPerKilobyte: 0, to: [0, 1], at: 0, until: 2_000_000 },
-    'Fault (slow-link) to worker, queue until 2.000000s: every message takes longer [extra delay per message: 126ms]',
+    'Fault (slow-link) to worker, queue until 2.000000s: messages take longer [extra delay per message: 126ms]',
   ],
   [
     { kind: 'disk-errors', operation: 'write', nodes: [1], ppm: 25_000, at: 0 },

@@ -86,11 +86,11 @@ describe('with an election timeout of 1 s', () => {
   it.each([
     ['isolated-leader', 'partition 1..2'],
     ['deaf-leader', 'one-way-partition 1..2'],
-    ['old-messages', 'replay 0..4, slow-link 4..8, one-way-partition 4..8'],
+    ['old-messages', 'duplication 0..4, slow-link 4..8, one-way-partition 4..8'],
     ['idle-and-lossy', 'pause 0..7, loss 1..7'],
     ['slow-elections', 'slow-link 1..7'],
     ['repeated-votes', 'partition 1..5, duplication 1..5, slow-link 1..5'],
-    ['late-requests', 'replay 0..1, pause 1..13, crash 7..7.000001'],
+    ['late-requests', 'duplication 0..1, pause 1..13, crash 7..7.000001'],
     ['slow-follower', 'slow-link 1..7, one-way-partition 1..1.5, crash 1.5..1.500001'],
     ['crash-in-catch-up', 'partition 1..3, call-fault 3..5'],
     ['slow-disk', 'slow-disk 1..4, crash 2.5..2.500001'],

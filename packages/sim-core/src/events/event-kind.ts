@@ -19,7 +19,7 @@ export const DEPARTURE = 8;
 export const WORK = 9;
 /** A program restarts after it exited or was stopped by a disk error. */
 export const RESTART = 10;
-/** An active fault takes a step, such as the next crash of a boot loop. */
+/** An active fault takes a step, such as replacing the next node in a deploy. */
 export const STEP = 11;
 /** The liveness phase starts, or its property is checked. */
 export const LIVENESS = 12;

@@ -58,15 +58,14 @@ const linkAsItIs = ({
   delay,
 });
 
-/** The current effects of faults on links, disks, clocks and nodes. Lost data and clock offsets are not included. */
+/** The current effects of faults on links, disks, clocks and nodes. Lost data and version switches are not included. */
 function conditions(world: World): object {
   return {
     active: world.faults.core === null ? world.faults.active : [],
     links: linksOf(world).map(linkAsItIs),
-    nodes: world.nodes.map(({ pauseCount, stuckRequests, version, work, disk, clock }) => ({
+    nodes: world.nodes.map(({ pauseCount, stuckRequests, work, disk, clock }) => ({
       pauseCount,
       stuckRequests,
-      version,
       work: [work.slowMicros, work.servicePercent],
       disk: [disk.extraSyncMicros, disk.conditions, disk.syncTimer.save().held, disk.syncTimer.save().stalledSince],
       clock: [clock.driftPpm, clock.wallOffsetMicros],

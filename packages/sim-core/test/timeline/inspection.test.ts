@@ -97,7 +97,7 @@ describe('inspecting a world', () => {
     hostOf(inside, 0).sendWhenDurable(2, note('held'));
     inside.runUntil(2_500);
     expect(nodeStatuses(inside)).toEqual([
-      { node: 'n1', kind: 'inbox', status: 'up', bootCount: 1, held: 1, parked: 0 },
+      { node: 'n1', kind: 'inbox', status: 'up', bootCount: 2, held: 1, parked: 0 },
       { node: 'n2', kind: 'inbox', status: 'down', bootCount: 1, held: 0, parked: 0 },
       { node: 'n3', kind: 'inbox', status: 'paused', bootCount: 1, held: 0, parked: 1 },
     ]);

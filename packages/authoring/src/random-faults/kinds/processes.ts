@@ -117,7 +117,7 @@ function drawBootLoop(drawing: FaultDrawing): Outage[] {
   }));
 }
 
-/** Restarts a server with another version, and rolls it back at the end, so that each version reads the other's data. */
+/** Restarts a server with another version, and later rolls it back, so that each version reads the other's data. */
 function drawUpgrade(drawing: FaultDrawing): Fault[] {
   const { random, cluster, at, until } = drawing;
   const nodes = [drawServerId(drawing)];

@@ -31,14 +31,19 @@ it('--json lists the kinds of faults with their parameters, units and defaults',
     summary: expect.any(String),
     source: expect.any(String),
   });
-  expect(loss.parameters.map((parameter: { name: string }) => parameter.name)).toEqual(['ppm', 'from', 'to']);
+  expect(loss.parameters.map((parameter: { name: string }) => parameter.name)).toEqual([
+    'ppm',
+    'burstPpm',
+    'from',
+    'to',
+  ]);
   expect(loss.parameters[0]).toMatchObject({
     type: 'ppm',
     unit: 'parts per million',
     range: '0 to 1,000,000 parts per million',
     required: true,
   });
-  expect(loss.parameters[1]).toMatchObject({ type: 'targets', unit: null, required: false, default: null });
+  expect(loss.parameters[2]).toMatchObject({ type: 'targets', unit: null, required: false, default: null });
 });
 
 it('says that a project has no scenarios, and counts the built-in ones by family', async () => {

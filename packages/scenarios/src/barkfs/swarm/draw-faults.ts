@@ -42,7 +42,7 @@ function exceptionsFor(chunkServers: readonly NodeId[]): SwarmExceptions {
     // `drawClockDrift` draws these faults instead, to keep the drift within the bound.
     'clock-drift': false,
     'wipe-disk': { frequency: 'often', servers: chunkServers },
-    'bit-rot': { frequency: 'often', draw: (drawing) => drawChunkRot(drawing, chunkServers) },
+    'bit-rot': { frequency: 'often', servers: chunkServers, draw: drawChunkRot },
     'call-fault': { frequency: 'often', draw: drawInterruptedHandler },
   };
 }
@@ -109,10 +109,15 @@ function drawInterruptedHandler(drawing: FaultDrawing, drawDefault: Parameters<D
   ];
 }
 
-/** Corrupts a server's replica data or its metadata. Metadata is only read at boot, so that case adds a restart. */
-function drawChunkRot({ random, at, until }: FaultDrawing, chunkServers: readonly NodeId[]): Fault[] {
-  const node = random.pick(chunkServers);
-  if (random.chance(180_000)) return [{ kind: 'bit-rot', node, failsReads: true, at, until }];
+/**
+ * Corrupts a server's replica data or its metadata, or makes any of its sectors unreadable. Metadata is only read at
+ * boot, so corrupting it adds a restart.
+ */
+function drawChunkRot(drawing: FaultDrawing, drawDefault: Parameters<DrawFaults>[1]): readonly Fault[] {
+  const { random, cluster, at, until } = drawing;
+  const unreadable = drawDefault(drawing).filter((fault) => 'failsReads' in fault);
+  if (unreadable.length > 0 && random.chance(400_000)) return unreadable;
+  const node = random.pick(cluster.servers);
   if (random.chance(250_000)) {
     const restartAt = random.int(at, until - 1);
     return [

@@ -22,6 +22,7 @@ type DrawLink = (target: Target, window: { readonly at: Micros; readonly until: 
 /** Faults that keep a chunk server from finishing its work before it is restarted. */
 const OBSTACLES: readonly DrawLink[] = [
   ({ server }, window) => ({ kind: 'stalled-disk', nodes: [server], ...window }),
+  ({ server }, window) => ({ kind: 'slow-disk', nodes: [server], extraMicros: window.until - window.at, ...window }),
   ({ server }, window) => ({ kind: 'sync-fails', nodes: [server], ...window }),
   ({ server }, window) => ({ kind: 'disk-full', nodes: [server], ...window }),
   ({ server, masters }, window) => ({ kind: 'one-way-partition', from: [server], to: masters, ...window }),

@@ -52,8 +52,7 @@ const bitRot: FaultDefinition<BitRotFault> = {
   kind: 'bit-rot',
   family: 'disks',
   summary: 'a file, log record or `disk.cell()` value is damaged, and stays damaged until the data is rewritten',
-  source:
-    'Bairavasundaram et al., An Analysis of Data Corruption in the Storage Stack, FAST 2008; latent sector errors',
+  source: 'Bairavasundaram et al., An Analysis of Data Corruption in the Storage Stack, FAST 2008',
   fields: [
     { name: 'node', type: 'target', description: 'affected node' },
     ...PLACE_FIELDS,
