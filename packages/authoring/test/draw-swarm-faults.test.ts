@@ -122,7 +122,8 @@ describe("a swarm's faults", () => {
     const clocks = new Set<unknown>();
     for (let seed = 0; seed < 100; seed += 1) {
       for (const fault of draw(seed, { trustsMonotonicClocks: true })) {
-        if (fault.kind === 'clock-freeze' || fault.kind === 'clock-jitter') clocks.add(fault.clock);
+        if ((fault.kind === 'clock-drift' && fault.driftPpm === -1_000_000) || fault.kind === 'clock-jitter')
+          clocks.add(fault.clock);
       }
     }
     expect([...clocks]).toEqual(['wall']);

@@ -58,7 +58,7 @@ export function explainFutility(kind: FaultKind, scenario: ProfiledScenario): st
   if (kind === 'lost-member' && allowed.maxLost === 0 && (targets.replicated ?? []).length === 0)
     return 'set `faults.atMost.lost`';
   if (kind === 'deploy' && targets.deployed?.length === 0) return 'only your own programs get them';
-  if (allowed.limitsClocks && (kind === 'clock-freeze' || kind === 'clock-jitter')) return 'clock errors are bounded';
+  if (allowed.limitsClocks && kind === 'clock-jitter') return 'clock errors are bounded';
   if (kind === 'clock-step' && allowed.clockLimits.skewMicros === 0) return '`clockSkew` is 0';
   if (kind === 'clock-drift' && allowed.clockLimits.driftPpm === 0) return '`clockDriftPpm` is 0';
   if (listTargets(definition, scenario).length > 0) return undefined;

@@ -27,7 +27,7 @@ export function driftBoundPpm(clocks: readonly NodeClockOptions[], faults: reado
     fastest = Math.max(fastest, driftPpm);
   }
   for (const fault of faults) {
-    if (fault.kind !== 'clock-drift') continue;
+    if (fault.kind !== 'clock-drift' || fault.clock === 'wall') continue;
     slowest += Math.min(0, fault.driftPpm);
     fastest += Math.max(0, fault.driftPpm);
   }

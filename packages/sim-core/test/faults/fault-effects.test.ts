@@ -18,7 +18,7 @@ describe('coverage counts the effects of each fault', () => {
     { kind: 'slow-node', nodes: [1], handlerMicros: 100, ...WINDOW },
     { kind: 'clock-drift', nodes: [1], driftPpm: 1_000, ...WINDOW },
     { kind: 'clock-step', nodes: [1], stepMicros: 1_000, ...WINDOW },
-    { kind: 'clock-freeze', nodes: [1], ...WINDOW },
+    { kind: 'clock-drift', driftPpm: -1_000_000, nodes: [1], ...WINDOW },
     { kind: 'clock-jitter', nodes: [1], amplitudeMicros: 100, ...WINDOW },
   ])('$kind', (fault) => {
     const { coverage } = run([fault]);

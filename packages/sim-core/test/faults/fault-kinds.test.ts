@@ -105,12 +105,6 @@ const demonstrations: Record<string, Demonstration> = {
     healthy: [1_000, 1_000],
     faulty: [1_100, 1_100],
   },
-  'clock-freeze': {
-    fault: { nodes: [0] },
-    measure: (w) => clocks(w).slice(0, 2),
-    healthy: [1_000, 1_000],
-    faulty: [0, 0],
-  },
   'clock-jitter': {
     fault: { nodes: [0], amplitudeMicros: 50, intervalMicros: 500 },
     measure: wanders,

@@ -31,7 +31,7 @@ const faults: readonly Fault[] = [
   { kind: 'slow-node', at: 750_000, until: 950_000, nodes: [4], percent: 900 },
   { kind: 'clock-drift', at: 50_000, until: 800_000, nodes: [0, 2], driftPpm: -300_000 },
   { kind: 'clock-drift', at: 150_000, until: 600_000, nodes: [2], driftPpm: 400_000, clock: 'monotonic' },
-  { kind: 'clock-freeze', at: 250_000, until: 480_000, nodes: [1, 4] },
+  { kind: 'clock-drift', driftPpm: -1_000_000, at: 250_000, until: 480_000, nodes: [1, 4] },
   { kind: 'clock-jitter', at: 60_000, until: 1_000_000, nodes: [0, 3], amplitudeMicros: 900 },
   { kind: 'clock-drift', at: 90_000, until: 1_100_000, nodes: [0], driftPpm: -100_000, clock: 'wall' },
   { kind: 'clock-step', at: 90_000, until: 700_000, nodes: [2], stepMicros: 4_000_000 },

@@ -110,7 +110,7 @@ describe('an intervention on a timer', () => {
 
   it("keeps it from firing even if the node's clock rate changes", () => {
     const faults = [
-      { kind: 'clock-freeze', at: 220 * MILLISECOND, until: 230 * MILLISECOND, nodes: [0] },
+      { kind: 'clock-drift', driftPpm: -1_000_000, at: 220 * MILLISECOND, until: 230 * MILLISECOND, nodes: [0] },
       { kind: 'clock-drift', at: 240 * MILLISECOND, driftPpm: -100_000, nodes: [0] },
     ] as const;
     expect(alarms({ on: 'n1 timer Alarm #2', action: 'never' }, { faults })).toHaveLength(2);

@@ -69,7 +69,7 @@ describe('inspecting a world', () => {
 
   it('lists timers on a frozen clock last, without a time', () => {
     const inside = worldOf({
-      faults: [{ kind: 'clock-freeze', at: 500, until: 5_000, nodes: [0], clock: 'monotonic' }],
+      faults: [{ kind: 'clock-drift', driftPpm: -1_000_000, at: 500, until: 5_000, nodes: [0], clock: 'monotonic' }],
     });
     inside.runUntil(100);
     for (const type of ['Alarm', 'Tick']) hostOf(inside, 0).after(type === 'Tick' ? 2_000 : 3_000, { type });

@@ -4,6 +4,7 @@ import { drawNodes, type FaultDrawing } from './drawing.ts';
 import type { Generators } from './generator.ts';
 
 const MAX_DRIFT_PPM = 450_000;
+const STOPPED_PPM = -1_000_000;
 export const MAX_STEP_MICROS: Micros = 30 * SECOND;
 
 export const CLOCKS: Generators = {
@@ -11,13 +12,14 @@ export const CLOCKS: Generators = {
     frequency: 'often',
     drawFields(drawing) {
       const { random, cluster } = drawing;
+      if (cluster.maxDriftPpm === undefined && random.chance(180_000))
+        return { nodes: drawNodes(drawing), driftPpm: STOPPED_PPM, clock: drawClock(drawing) };
       const driftPpm = drawUpTo(random, cluster.maxDriftPpm ?? MAX_DRIFT_PPM);
       // Drift takes time to add up.
       const until = random.chance(500_000) ? cluster.endMicros : drawing.until;
       return { nodes: drawNodes(drawing), driftPpm, until };
     },
   },
-  'clock-freeze': { drawFields: (drawing) => ({ nodes: drawNodes(drawing), clock: drawClock(drawing) }) },
   'clock-jitter': {
     drawFields(drawing) {
       const clock = drawClock(drawing);

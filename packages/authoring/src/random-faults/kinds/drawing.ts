@@ -24,9 +24,9 @@ export interface SwarmCluster {
   readonly roles: readonly string[];
   /** All faults end by this time. */
   readonly endMicros: Micros;
-  /** Whether leases rely on monotonic clocks. `clock-freeze` and `clock-jitter` then affect wall clocks only. */
+  /** Whether leases rely on monotonic clocks. Only wall clocks then stop or jitter. */
   readonly trustsMonotonicClocks: boolean;
-  /** The size of the largest `clock-drift` fault, in parts per million. Default: 450,000. */
+  /** The size of the largest `clock-drift` fault, in parts per million. Default: 450,000, and clocks may stop. */
   readonly maxDriftPpm?: number;
   /** The size of the largest `clock-step` fault. Default: 30 seconds. */
   readonly maxStepMicros?: Micros;

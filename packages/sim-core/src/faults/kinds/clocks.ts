@@ -1,4 +1,5 @@
 /** Clock faults. Each node has a wall clock and a monotonic clock, and a fault can affect either or both. */
+import { FROZEN_PPM } from '../../clock/piecewise-clock.ts';
 import type { ClockChoice } from '../../clock/sim-clock.ts';
 import { NODES_FIELD, type FaultField, type FaultWindow } from '../../values/fault-data.ts';
 import { formatDuration, type Micros } from '../../values/time.ts';
@@ -19,7 +20,10 @@ const CLOCK_FIELD: FaultField = {
   details: 'timers use the monotonic clock',
 };
 
-/** Adds to a node's normal clock drift. Any time gained or lost persists after the fault ends. */
+/**
+ * Adds to a node's normal clock drift. Any time gained or lost persists after the fault ends. A drift of -1,000,000
+ * stops the clocks while the program keeps handling messages.
+ */
 export interface ClockDriftFault extends NodesFault, WithClock {
   readonly kind: 'clock-drift';
   readonly driftPpm: number;
@@ -28,48 +32,33 @@ export interface ClockDriftFault extends NodesFault, WithClock {
 const clockDrift: FaultDefinition<ClockDriftFault> = {
   kind: 'clock-drift',
   family: 'clocks',
-  summary: 'clocks run fast or slow, which also affects pending timers',
+  summary: 'clocks run fast or slow, or stop, which also affects pending timers',
   source: 'chrony.conf(5): `maxslewrate` is 83,333 ppm; quartz drifts by up to 200 ppm (Spanner, OSDI 2012)',
   fields: [
     NODES_FIELD,
     {
       name: 'driftPpm',
       type: 'signed-ppm',
-      min: -500_000,
+      min: FROZEN_PPM,
       max: 500_000,
       description: 'change in clock speed',
-      details: 'negative: slower',
+      details: 'negative: slower; -1000000: stopped, as in an overloaded virtual machine',
     },
     CLOCK_FIELD,
   ],
   inWords({ nodes, driftPpm, clock = 'both', until }, namesOf) {
-    const speed = `${Math.abs(driftPpm) / 10_000}% ${driftPpm < 0 ? 'slower' : 'faster'}`;
     const clocks = clock === 'both' ? 'clocks' : `${clock} clock`;
-    const end = until === undefined ? ', permanently' : '';
-    return `the ${clocks} on ${namesOf(nodes)} ${clock === 'both' ? 'run' : 'runs'} ${speed}${end}`;
+    const ending = clock === 'both' ? '' : 's';
+    const speed = `${Math.abs(driftPpm) / 10_000}% ${driftPpm < 0 ? 'slower' : 'faster'}`;
+    const change = driftPpm === FROZEN_PPM ? `stop${ending}` : `run${ending} ${speed}`;
+    return `the ${clocks} on ${namesOf(nodes)} ${change}${until === undefined ? ', permanently' : ''}`;
   },
-  takesEffectImmediately: true,
-  applyToClock(fault, clock) {
-    clock.addDrift(fault.driftPpm, fault.clock ?? 'both');
-  },
-};
-
-/** Stops clocks while programs keep handling messages. The clocks don't catch up when the fault ends. */
-export interface ClockFreezeFault extends NodesFault, WithClock {
-  readonly kind: 'clock-freeze';
-}
-
-const clockFreeze: FaultDefinition<ClockFreezeFault> = {
-  kind: 'clock-freeze',
-  family: 'clocks',
-  summary: "clocks stop, and timers don't fire while the monotonic clock is frozen",
-  source: 'VM clocks that stop during host overload or migration (VMware, Timekeeping in Virtual Machines)',
-  fields: [NODES_FIELD, CLOCK_FIELD],
   takesEffectImmediately: true,
   // Without timers, a node can't send heartbeats or retry.
-  impairs: ({ nodes, clock }) => (clock === 'wall' ? [] : nodes),
+  impairs: ({ nodes, driftPpm, clock }) => (driftPpm === FROZEN_PPM && clock !== 'wall' ? nodes : []),
   applyToClock(fault, clock) {
-    clock.addFreeze(fault.clock ?? 'both');
+    if (fault.driftPpm === FROZEN_PPM) clock.addFreeze(fault.clock ?? 'both');
+    else clock.addDrift(fault.driftPpm, fault.clock ?? 'both');
   },
 };
 
@@ -196,4 +185,4 @@ const startDate: FaultDefinition<StartDateFault> = {
   begin: (_fault, _nodes, world) => world.results.tally.sometimes('effect/start-date'),
 };
 
-export const CLOCK_KINDS = [clockDrift, clockFreeze, clockJitter, clockStep, clockReset, startDate];
+export const CLOCK_KINDS = [clockDrift, clockJitter, clockStep, clockReset, startDate];

@@ -51,7 +51,7 @@ describe('an impairment limit', () => {
       { kind: 'crash', at: 100_000, nodes: [0, 3, 4] },
       { kind: 'slow-node', at: 200_000, nodes: [1, 2], handlerMicros: 200 },
       { kind: 'loss', at: 300_000, ppm: 999_999 },
-      { kind: 'clock-freeze', at: 400_000, nodes: [1, 2], clock: 'wall' },
+      { kind: 'clock-drift', driftPpm: -1_000_000, at: 400_000, nodes: [1, 2], clock: 'wall' },
       { kind: 'pause', at: 500_000, nodes: [3, 4] },
     ];
     expect(startedAt(faults)).toHaveLength(faults.length);

@@ -204,7 +204,7 @@ describe('when the clock rate changes, pending timers', () => {
   });
 
   it('wait while the clock is frozen', () => {
-    const freeze = { kind: 'clock-freeze', nodes: [0], at: 300_000 } as const;
+    const freeze = { kind: 'clock-drift', driftPpm: -1_000_000, nodes: [0], at: 300_000 } as const;
     expect(firesAfter(freeze)).toBeUndefined();
     expect(firesAfter({ ...freeze, until: 5_000_000 })).toBe(5_700_000);
     expect(
@@ -230,7 +230,7 @@ describe('when the clock rate changes, pending timers', () => {
 
   it('are not affected by the wall clock', () => {
     const onWall = { at: 100_000, nodes: [0], clock: 'wall' } as const;
-    expect(firesAfter({ kind: 'clock-freeze', ...onWall })).toBe(1_000_000);
+    expect(firesAfter({ kind: 'clock-drift', driftPpm: -1_000_000, ...onWall })).toBe(1_000_000);
     expect(firesAfter({ kind: 'clock-drift', driftPpm: 200_000, ...onWall })).toBe(1_000_000);
     expect(firesAfter({ kind: 'clock-jitter', amplitudeMicros: 900, at: 0, nodes: [0] })).toBe(1_000_000);
   });
