@@ -195,14 +195,13 @@ it('shows the original line numbers in stack traces', async () => {
   expect((await runPrograms({ program })).output['program']).toEqual(['5']);
 });
 
-it('keeps the text around the segments sent at exit, so that a split credential can be masked', () => {
+it('sends the rest of the send buffer in one piece at exit, so that a credential in it can be masked', () => {
   const stack = { owner: { nodeId: 0, jitter: { segmentBytes: () => 4 }, probe: { searchForSecrets() {} } } };
   const connection = new TcpConnection(stack as never, { peer: 1, side: 'server' } as never);
   connection.write('hunter2', () => {});
   connection.isOpen = true;
   expect(connection.abandon().map((segment) => [(segment as Data).bytes, STREAM_PIECES.get(segment)])).toEqual([
-    ['hunt', { before: '', after: 'er2' }],
-    ['er2', { before: 'hunt', after: '' }],
+    ['hunter2', { before: '', after: '' }],
     ['', undefined],
   ]);
 });

@@ -8,8 +8,6 @@ export interface FaultTargets extends Omit<SwarmCluster, 'trustsMonotonicClocks'
   readonly ownServers: readonly NodeId[];
   /** The servers whose monotonic clocks may start over at a reboot. The low-level node contract rules that out. */
   readonly linuxClocks: readonly NodeId[];
-  /** Whether all links keep messages in order. */
-  readonly isFifo: boolean;
   /** The nodes in each group. */
   readonly groups: Readonly<Record<string, readonly NodeId[]>>;
   /** Sets of nodes that can take over from each other. Each set includes at least one node from `servers`. */

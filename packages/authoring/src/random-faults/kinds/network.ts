@@ -123,7 +123,7 @@ const LINKS: Generators = {
     drawFields(drawing) {
       const { random } = drawing;
       const links = drawLinks(drawing);
-      if (random.chance(200_000)) {
+      if (random.chance(200_000) && drawing.cluster.isFifo !== true) {
         // These copies arrive in a later term or lease.
         const { delayMicros, until } = fitDelay(drawing, random.pick([30, 300, 1_200]) * MILLISECOND);
         const spreadMicros = Math.floor(delayMicros / 3);

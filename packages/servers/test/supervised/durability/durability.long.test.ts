@@ -1,6 +1,14 @@
 /** Tests which real servers keep their acknowledged writes in a power loss. */
 import { describe, expect, it, type TestContext } from 'vitest';
-import { callFromEventLoop, MILLISECOND, SeededStreams, type Fault, type Plan, type Scenario } from '@barksim/sim-core';
+import {
+  callFromEventLoop,
+  MILLISECOND,
+  SeededStreams,
+  type Fault,
+  type Plan,
+  type Scenario,
+  type Survivors,
+} from '@barksim/sim-core';
 import { sized, skipEvenInCi } from '../../../../../testing/test-kit.ts';
 import { needEtcd, needMongo, needMysql, needNats, needPostgres, needRedis } from '../../installed-servers.ts';
 import { run } from '../../postgres/run-sql.ts';
@@ -29,19 +37,19 @@ async function search(scenario: Scenario, runs: number, choose: Choose, kind = '
 const ifCrashing: Choose = (plan) => (plan.faults.some(({ kind }) => kind === 'crash') ? plan : undefined);
 
 /** Slow syncs leave pending writes for a power loss to tear. Later outages occur during or soon after recovery. */
-const onBadDisk: Choose = (plan, streams) => {
+function onBadDisk(plan: Plan, streams: SeededStreams, survivors: readonly Survivors[]): Plan {
   const random = streams.stream('outages');
   // A fault before the end of `setup` would not start.
   const always = { nodes: [0], at: plan.faultsEndMicros! >> 2, until: plan.faultsEndMicros! };
   const faults: Fault[] = [{ kind: 'slow-disk', ...always, extraMicros: 300 * MILLISECOND }];
-  const survives = random.pick(['prefix', 'subset'] as const);
+  const survives = random.pick(survivors);
   let at = random.int(always.at, always.until >> 1);
   for (const kind of [random.pick(['crash', 'kill'] as const), 'crash', 'crash'] as const) {
     faults.push({ kind, nodes: [0], at, until: at + 1, ...(kind === 'crash' && { survives }) });
     at += random.int(2, random.pick([20 * MILLISECOND, always.until >> 3]));
   }
   return { ...plan, faults };
-};
+}
 
 function needSyncInterval(context: TestContext): void {
   if (/ 2\.\d\./.test(needNats(context).name))
@@ -65,7 +73,10 @@ describe.each([
 
   it('recovers from torn and reordered writes', LONG, async (context) => {
     need(context);
-    expect(await search(scenario, sized(2, 6), onBadDisk, 'slow-disk')).toBeUndefined();
+    // After a gap in its log, Redis refuses to start until an operator runs redis-check-aof.
+    const survivors: Survivors[] = scenario === redis ? ['prefix'] : ['prefix', 'subset'];
+    const choose: Choose = (plan, streams) => onBadDisk(plan, streams, survivors);
+    expect(await search(scenario, sized(2, 6), choose, 'slow-disk')).toBeUndefined();
   });
 });
 
