@@ -30,7 +30,7 @@ export interface ExploreOptions<Name extends string, Views> extends Partial<Expl
  */
 export function checkExplorable(
   { explore }: ScenarioOptions<any, any>,
-  { draw }: FaultOptions,
+  { draw, atMost }: FaultOptions,
   { checkers }: CheckList,
   { nodeKinds }: Cluster,
 ): string[] {
@@ -44,6 +44,7 @@ export function checkExplorable(
     ...(checkers.some(({ needsClock }) => needsClock === true) ? ['progress()'] : []),
     ...(checkers.some(({ phase }) => phase !== undefined) ? ['liveness()'] : []),
     ...(draw === undefined ? [] : ['`faults.draw`']),
+    ...((atMost?.lost ?? 0) > 0 ? ['`faults.atMost.lost`'] : []),
   ];
   if (ignored.length > 0 && explore === undefined)
     refuse(`the search ignores ${ignored.join(', ')}; add \`explore: {}\` to accept that`);

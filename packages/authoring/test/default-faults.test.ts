@@ -92,6 +92,39 @@ describe('a declared assumption', () => {
     expect(new Set(lost)).toEqual(new Set([0, 1]));
   });
 
+  it('on ordered messages holds under all default faults', () => {
+    const counter = program({
+      start(node: Node<{ type: 'count'; sentMicros: number }>) {
+        node.after('20ms', 'tick');
+        return { latestMicros: [0, 0, 0], isOrdered: true };
+      },
+      timers: {
+        tick(_state, node) {
+          node.sendToPeers({ type: 'count', sentMicros: node.clock.monotonic() });
+          node.after('20ms', 'tick');
+        },
+      },
+      on: {
+        count(state, { sentMicros }, from) {
+          state.isOrdered &&= sentMicros >= state.latestMicros[from]!;
+          state.latestMicros[from] = sentMicros;
+        },
+      },
+    });
+    const scenario = scenarioOf({
+      nodes: { server: [3, counter] },
+      duration: '2s',
+      network: { fifo: true },
+      faults: { except: ['clock-reset'] },
+      checks: [always('ordered', ({ server }: any) => server.every(({ state }: any) => state.isOrdered))],
+    });
+    for (let seed = 0; seed < 100; seed += 1) expect(runSeed(scenario, String(seed)).violations).toEqual([]);
+  });
+
+  it('is refused if no fault would test it', () => {
+    expect(() => scenarioOf({ faults: { kinds: ['crash'], atMost: { lost: 1 } } })).toThrow('has no effect');
+  });
+
   it.each([
     [{ clockSkew: 250 }, "a duration with a unit, such as '250ms'"],
     [{ clockDriftPpm: 0.01 }, 'in parts per million'],
@@ -132,7 +165,7 @@ it.each<[Options, string]>([
   [{}, 'clock jumps (none of your programs reads the wall clock)'],
   [{}, 'a server that never returns (set `faults.atMost.lost`)'],
   [{ network: { fifo: true } }, 'reordering, very late messages (`network.fifo` is set)'],
-  [{ faults: { except: ['duplication'] } }, 'duplicates (in `faults.except`)'],
+  [{ faults: { except: ['duplication'] } }, 'duplicates (excluded in `faults`)'],
   [{ faults: ['crash'] }, 'power losses (run more seeds); kills, pauses,'],
 ])('a pass with %o says what it did not try: %s', (options, expected) => {
   const scenario = scenarioOf(options, onMonotonicClock);

@@ -8,6 +8,7 @@ import {
   formatMicros,
   SECOND,
   shuffled,
+  type Fault,
   type LivenessCore,
   type LivenessDemand,
   type Micros,
@@ -142,9 +143,13 @@ function chooseMajorities(
   const clients = Array.from({ length: view.nodeCount }, (_, node) => node).filter(
     (node) => !servers.flat().includes(node),
   );
+  const lost = (view.startedFaults as readonly Fault[]).flatMap((fault) =>
+    fault.kind === 'lost-member' ? fault.nodes : [],
+  );
+  const rankOf = (node: NodeId): number => (lost.includes(node) ? -1 : Number(view.isUp(node)));
   const majorities = servers.flatMap((group) =>
     shuffled(random, group)
-      .toSorted((one, other) => Number(view.isUp(other)) - Number(view.isUp(one)))
+      .toSorted((one, other) => rankOf(other) - rankOf(one))
       .slice(0, (group.length >> 1) + 1),
   );
   return { members: [...majorities, ...clients], clients };

@@ -10,8 +10,8 @@ type Frequency = FaultFrequency | 'never';
 export interface DefaultFault {
   readonly kind: FaultKind;
   /**
-   * How often ordinary and calm runs use this fault. Outages mask the faults that a system has to live with for a while,
-   * such as a drifting clock, so those get the calm runs. Default: often in both.
+   * How often ordinary and calm runs use this fault. Outages mask the faults that a system has to live with for a
+   * while, such as a drifting clock, so those get the calm runs. Default: often in both.
    */
   readonly frequencies?: readonly [ordinary: Frequency, calm: Frequency];
   /** What a passing campaign calls this fault if it didn't try it. Minor faults aren't mentioned. */
@@ -42,7 +42,7 @@ export const DEFAULT_FAULTS: readonly DefaultFault[] = [
     kind: 'partial-partition',
     ...SUBTLE,
     words: 'partial partitions',
-    assumption: { words: 'two nodes that reach a third also reach each other' },
+    assumption: { words: 'two servers that reach a third also reach each other' },
   },
   {
     kind: 'loss',
@@ -57,7 +57,7 @@ export const DEFAULT_FAULTS: readonly DefaultFault[] = [
   { kind: 'connection-reset', ...OUTAGE, words: 'connection resets' },
   { kind: 'refused-connections' },
   { kind: 'idle-drop' },
-  { kind: 'clock-step', words: 'clock jumps', assumption: { words: 'wall clocks agree and never jump' } },
+  { kind: 'clock-step', words: 'clock jumps', assumption: { words: 'wall clocks never jump' } },
   { kind: 'clock-drift', ...SUBTLE, words: 'clock drift', assumption: { words: 'all clocks run at the same rate' } },
   {
     kind: 'clock-reset',

@@ -76,7 +76,7 @@ export function drawRunFaults(
   // Consecutive seeds work through all the calls, so skipping a targeted run would leave some untested.
   const hasTimed = !isAlone || ('turn' in mix && allowed.draws('call-fault'));
   const timed = hasTimed ? drawTimedFaults(streams, mix, run) : [];
-  if (protocol !== undefined && !isAlone && blackBoxSort !== 'failovers') {
+  if (protocol !== undefined && !isAlone && blackBoxSort !== 'failovers' && mix.sort !== 'calm') {
     const situations = pickSituations(streams, protocol.situations, undefined);
     timed.push(
       ...situations.filter((faults) => faults.flatMap(kindsNeededFor).every((kind) => protocol.allows(kind))).flat(),
@@ -144,7 +144,8 @@ function runTargetsOf({ allowed, targets, profile, survivors }: RunOptions): Foc
     dependencies: targets.dependencies ?? [],
     definitions: allowed.definitions,
     draws: (kind) => allowed.draws(kind) && (kind !== 'lost-member' || targets.awaitsFailovers === true),
-    limitsClocks: allowed.limitsClocks,
+    keepsMessages: allowed.excludes('loss'),
+    clockLimits: allowed.clockLimits,
     trustsMonotonicClocks: false,
   };
 }

@@ -32,8 +32,8 @@ export function describeUntried(
 }
 
 function explainUntried(kind: FaultKind, allowed: FaultPlan, profiled: ProfiledScenario | undefined): string {
-  if (allowed.excludes(kind)) return 'in `faults.except`';
-  if (!allowed.draws(kind)) return 'not in `faults`';
+  if (allowed.excludes(kind)) return 'excluded in `faults`';
+  if (!allowed.draws(kind)) return allowed.isDefault ? "the kit's nodes have no disk" : 'not in `faults`';
   return (profiled && explainFutility(kind, profiled)) ?? 'run more seeds';
 }
 

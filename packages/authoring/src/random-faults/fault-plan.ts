@@ -77,17 +77,15 @@ export class FaultPlan {
     const both = this.isDefault ? undefined : except.find((kind) => this.#named?.includes(kind));
     if (both !== undefined)
       throw new ContractError(`'${both}' is in both \`faults.kinds\` and \`faults.except\`: remove it from one`);
-    if (!this.isDrawn && except.length > 0) throw needsKinds('`faults.except`');
-    if (!this.isDrawn && timeouts !== undefined) throw needsKinds('`faults.timeouts`');
+    if (!this.isDrawn && except.length > 0) throw needsKinds('faults.except');
+    if (!this.isDrawn && timeouts !== undefined) throw needsKinds('faults.timeouts');
     this.hasOrderedWrites = options.orderedWrites ?? false;
-    this.#except = except;
+    this.#except = atMost.lost === 0 ? [...except, 'lost-member'] : except;
     this.fixed = listed?.filter((kind) => typeof kind === 'object') ?? [];
     this.#limits = atMost;
     const { clockSkew, clockDriftPpm } = atMost;
     const skewMicros = clockSkew === undefined ? undefined : parseMicros(clockSkew);
     this.clockLimits = { skewMicros, driftPpm: clockDriftPpm };
-    if (!this.isDrawn && (this.limitsClocks || this.maxLost > 0))
-      throw needsKinds(this.limitsClocks ? 'a clock limit in `faults.atMost`' : '`faults.atMost.lost`');
     this.on = on;
     this.#timeouts = timeouts?.map((timeout) => toMicros(timeout, '`faults.timeouts`'));
   }
@@ -129,6 +127,24 @@ export class FaultPlan {
       const problem = faultProblem(fault, `faults[${position}]`, { extension: this.#extension() });
       if (problem !== undefined) throw new ContractError(problem);
     }
+    this.#checkLimits();
+  }
+
+  /** Throws ContractError if a limit in `atMost` would be ignored. */
+  #checkLimits(): void {
+    const { skewMicros, driftPpm } = this.clockLimits;
+    const limits: [name: string, isSet: boolean, kind: FaultKind][] = [
+      ['lost', this.maxLost > 0, 'lost-member'],
+      ['clockSkew', skewMicros !== undefined && !this.draws('clock-drift'), 'clock-step'],
+      ['clockDriftPpm', driftPpm !== undefined, 'clock-drift'],
+    ];
+    const [name, , kind] = limits.find(([, isSet, needed]) => isSet && !this.draws(needed)) ?? [];
+    if (name !== undefined)
+      throw new ContractError(
+        `\`faults.atMost.${name}\` has no effect without the fault '${kind}': enable that fault, or remove the limit`,
+      );
+    if (this.limitsClocks && this.namedKinds.includes('clock-jitter'))
+      throw new ContractError("'clock-jitter' would exceed the clock limits in `faults.atMost`: remove one of them");
   }
 
   /** The smallest cluster in which a majority stays healthy under the `atMost` limits. At least 3. */
@@ -232,7 +248,7 @@ export class FaultPlan {
 }
 
 function needsKinds(option: string): ContractError {
-  return new ContractError(`${option} has no effect, because no fault kinds are enabled: add \`kinds: 'common'\``);
+  return new ContractError(`\`${option}\` has no effect, because no fault kinds are enabled: add \`kinds: 'common'\``);
 }
 
 /** Whether every fault of this kind may lose or corrupt durable data. */

@@ -4,10 +4,12 @@ import type { SwarmCluster } from './kinds/drawing.ts';
 
 /** The facts about a cluster that are needed to draw its faults. */
 export interface FaultTargets extends Omit<SwarmCluster, 'trustsMonotonicClocks'> {
-  /** The servers that run the user's own code, as opposed to servers from `barksim/servers`. */
+  /** The servers that run the user's own code, as opposed to ready-made servers such as Redis. */
   readonly ownServers: readonly NodeId[];
   /** The servers whose monotonic clocks may start over at a reboot. The low-level node contract rules that out. */
   readonly linuxClocks: readonly NodeId[];
+  /** Whether all links keep messages in order. */
+  readonly isFifo: boolean;
   /** The nodes in each group. */
   readonly groups: Readonly<Record<string, readonly NodeId[]>>;
   /** Sets of nodes that can take over from each other. Each set includes at least one node from `servers`. */

@@ -51,12 +51,14 @@ export function explainFutility(kind: FaultKind, scenario: ProfiledScenario): st
   if (family === 'links' || family === 'partitions' || needs === 'connections') {
     if (!profile.usesNetwork) return 'no node sends anything';
     if (allowed.isDefault && MESSAGE_KINDS.includes(kind) && !profile.sendsDatagrams) return 'TCP hides them';
-    if ((kind === 'reorder' || kind === 'late-delivery') && targets.isFifo === true) return '`network.fifo` is set';
+    if ((kind === 'reorder' || kind === 'late-delivery') && targets.isFifo) return '`network.fifo` is set';
     const usesOnlyUdp = profile.sendsDatagrams && !profile.opensConnections;
     if (usesOnlyUdp && (needs === 'connections' || kind === 'dual-stack')) return 'no node opens a connection';
   }
-  if (kind === 'lost-member' && allowed.maxLost === 0 && (targets.replicated ?? []).length === 0)
-    return 'set `faults.atMost.lost`';
+  if (kind === 'lost-member' && allowed.maxLost === 0) {
+    const isReplaceable = targets.memberGroups?.some(({ replaceable }) => replaceable.length > 0) === true;
+    if (!isReplaceable || targets.awaitsFailovers !== true) return 'set `faults.atMost.lost`';
+  }
   if (kind === 'deploy' && targets.deployed?.length === 0) return 'only your own programs get them';
   if (allowed.limitsClocks && kind === 'clock-jitter') return 'clock errors are bounded';
   if (kind === 'clock-step' && allowed.clockLimits.skewMicros === 0) return '`clockSkew` is 0';

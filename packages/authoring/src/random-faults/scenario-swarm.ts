@@ -41,6 +41,8 @@ export function drawScenarioSwarm(
   const faults = drawSwarmFaults(streams, {
     ...cluster,
     ...sizeClockFaults(allowed.clockLimits, cluster),
+    // Few systems promise that an old version can read a newer one's data.
+    ...(allowed.isDefault && { versions: [] }),
     losable: findLosable(allowed, cluster),
     allowsKills: allowed.allowsKills,
     decisiveMicros: allowed.decisiveMicros(cluster, profile),

@@ -93,6 +93,10 @@ export interface TargetingOptions extends Pick<FaultTargets, 'groups' | 'servers
   readonly proxyCodes: readonly number[];
   /** Whether a fault must say in advance which node it stops, so that a limit on impaired nodes can be enforced. */
   readonly stopsKnownNodes: boolean;
+  /** Whether messages must stay in order. Default: false. */
+  readonly isFifo?: boolean;
+  /** Whether the scenario rules out message loss on working links. Default: false. */
+  readonly keepsMessages?: boolean;
 }
 
 interface CallTarget extends Variant {
@@ -239,9 +243,11 @@ export class CallTargeter {
   }
 
   #isPossible(call: ProfiledCall, action: CallAction): boolean {
-    const { servers, stops, stopsKnownNodes } = this.#options;
+    const { servers, stops, stopsKnownNodes, isFifo = false, keepsMessages = false } = this.#options;
     const isServer = servers.includes(this.#callersOf(call)[0]!);
-    if (!canAffect(action, call)) return false;
+    const isMessage = call.medium === 'message';
+    if (!canAffect(action, { ...call, isOrdered: isMessage && isFifo })) return false;
+    if (isMessage && action === 'fail' && keepsMessages) return false;
     if (stopsCaller(action)) return isServer && stops.includes(action);
     // Most state machines stop on a disk error.
     if (call.isAtomic === true && !stops.includes('kill')) return false;

@@ -54,9 +54,10 @@ it('a random partial partition can be a bridge, a chain or a ring', () => {
 it('random loss can come in bursts, or take the same links down repeatedly', () => {
   const draws = drawMany('loss');
   expect(draws.some(([fault]) => 'burstPpm' in fault)).toBe(true);
-  const [first, second] = draws.find((faults) => faults.length > 1)!;
-  expect(second).toEqual({ ...first, ppm: 1_000_000, at: second.at, until: second.until });
-  expect(second.at).toBeGreaterThan(first.until);
+  const [outgoing, incoming, next] = draws.find((faults) => faults.length > 2 && 'from' in faults[0])!;
+  expect(incoming).toMatchObject({ ppm: 1_000_000, to: outgoing.from, at: outgoing.at });
+  expect(next).toEqual({ ...outgoing, at: next.at, until: next.until });
+  expect(next.at).toBeGreaterThan(outgoing.until);
 });
 
 it('late copies of messages arrive before the faults end', () => {
@@ -83,14 +84,11 @@ describe.each(['crash', 'kill'] as const)('a random %s', (kind) => {
   });
 });
 
-it.each(['crash', 'kill', 'loss', 'partial-partition'] as const)(
-  '%s only draws its own kind, within its time',
-  (kind) => {
-    const faults = drawMany(kind, { versions: ['next'] }).flat();
-    const isInTime = ({ at, until }: any): boolean => SECOND <= at && at < until && until <= 3 * SECOND;
-    expect(faults.filter((fault) => fault.kind !== kind || !isInTime(fault))).toEqual([]);
-  },
-);
+it.each(['crash', 'kill', 'loss'] as const)('%s only draws its own kind, within its time', (kind) => {
+  const faults = drawMany(kind, { versions: ['next'] }).flat();
+  const isInTime = ({ at, until }: any): boolean => SECOND <= at && at < until && until <= 3 * SECOND;
+  expect(faults.filter((fault) => fault.kind !== kind || !isInTime(fault))).toEqual([]);
+});
 
 const END_MICROS = 3 * SECOND;
 const RECOVERY_MICROS = 100 * MILLISECOND;

@@ -1,5 +1,5 @@
 /** Moves a plan's faults and workload to earlier times. */
-import type { Micros, Plan, PlannedWork } from '@barksim/sim-core';
+import type { Fault, Micros, Plan, PlannedWork } from '@barksim/sim-core';
 import { moveFaults } from '../fault-times.ts';
 import { changePlan, type FailingRun, type Stage, type StageContext } from './failing-run.ts';
 
@@ -27,6 +27,13 @@ export function movedEarlier(plan: Plan, afterMicros: Micros, byMicros: Micros, 
   return {
     ...(inputs && { inputs: moveAll(inputs) }),
     ...work?.replaceItems(plan, moveAll(work.itemsOf(plan))),
-    faults: moveFaults(faults, moved),
+    faults: moveFaults(faults, moved).map((fault, position) =>
+      keepsClockPositive(faults[position]!) && !keepsClockPositive(fault) ? faults[position]! : fault,
+    ),
   };
+}
+
+/** A state machine's wall clock starts at 0, so random faults only set it back by up to half of the elapsed time. */
+function keepsClockPositive(fault: Fault): boolean {
+  return fault.kind !== 'clock-step' || fault.at + 2 * fault.stepMicros >= 0;
 }

@@ -39,6 +39,7 @@ const SHOP = {
   groups: { shop: [0], test: [4] },
   nodeKinds: [[], ['database'], ['database'], []].map((features) => ({ features })),
   dateReaders: [0],
+  clockLimits: {},
   testGroup: 'test',
   definitions: SERVICE_FAULTS.map(withGenerator),
   dependencies: [
@@ -86,7 +87,7 @@ describe('a focused run', () => {
     ['dead-connection', { servers: [1] }],
     ['stalls', { dateReaders: [] }],
     ['clocks-back', { dateReaders: [] }],
-    ['clocks-back', { limitsClocks: true }],
+    ['clocks-back', { clockLimits: { skewMicros: SECOND } }],
     ['busy-deploy', { deployed: [] }],
     ['slow-sinks', { profile: { calls: [{ ...CALL, medium: 'file' }] } }],
   ])('with %s has no fault for %o', (focus, changes) => {
@@ -112,7 +113,7 @@ describe('a focused run', () => {
 
   it("slews a stalling node's clock if that is allowed", () => {
     const stalls = { kind: 'stalls', nodes: [0], stallMicros: 2 * SECOND, ...during(0, 60) };
-    expect(draw('stalls', { limitsClocks: true })).toEqual([stalls]);
+    expect(draw('stalls', { clockLimits: { skewMicros: SECOND } })).toEqual([stalls]);
     expect(draw('stalls')).toMatchObject([stalls, { kind: 'clock-drift', driftPpm: -3_000, clock: 'wall' }]);
   });
 

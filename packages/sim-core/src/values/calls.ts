@@ -43,6 +43,8 @@ export interface Call {
   readonly callee?: NodeId;
   /** Set for a state machine's disk call. It can't be cut short, so it either happens completely or changes nothing. */
   readonly isAtomic?: true;
+  /** Whether the call is a message on a FIFO link, which later messages must not overtake. */
+  readonly isOrdered?: boolean;
   /** Whether the call commits a transaction. Generated faults target commits first. */
   readonly isCommit?: boolean;
   /** The approximate size of a streamed request. The callee may start processing it before all of it has arrived. */
@@ -92,7 +94,8 @@ const ACTIONS_BY_MEDIUM: Readonly<Record<CallMedium, readonly CallAction[]>> = {
   message: ['fail', 'delay', 'hold', 'pause', 'kill', 'crash'],
 };
 
-export function canAffect(action: CallAction, { kind, medium }: Call): boolean {
+export function canAffect(action: CallAction, { kind, medium, isOrdered = false }: Call): boolean {
+  if (isOrdered && (action === 'delay' || action === 'hold')) return false;
   return ACTIONS_BY_MEDIUM[medium].includes(action) && (action !== 'cut-write' || /^(write|append) /.test(kind));
 }
 

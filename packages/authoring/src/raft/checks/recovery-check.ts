@@ -34,13 +34,16 @@ function hasAllMembers(run: WatchedRun, leader: KnownNode): boolean {
 }
 
 /**
- * Whether the cluster can still recover. It can't if a pause or a network, disk or clock fault never ends, or if a
- * running node's configuration lacks a quorum of running nodes with intact data.
+ * Whether the cluster can still recover. It can't if a pause or a network or disk fault never ends, if a clock stays
+ * stopped, or if a running node's configuration lacks a quorum of running nodes with intact data.
  */
 export function canRecover(run: WatchedRun): boolean {
   const isCutOff = run.world.startedFaults.some((fault) => {
-    const { family, isMomentary = false } = findFaultDefinition(fault.kind) ?? {};
+    const definition = findFaultDefinition(fault.kind);
+    const { family, isMomentary = false } = definition ?? {};
     const isEndless = !isMomentary && (fault as { until?: Micros }).until === undefined;
+    // A clock that is merely wrong doesn't keep a node from working.
+    if (family === 'clocks') return isEndless && (definition!.impairs?.(fault).length ?? 0) > 0;
     return isEndless && (family !== 'processes' || fault.kind === 'pause');
   });
   const usable = run.nodesWhere((known, node) => run.isUp(node) && !known.hasLostData);

@@ -28,6 +28,7 @@ import {
   type Micros,
   type RandomStream,
 } from '@barksim/sim-core';
+import type { ClockLimits } from '../clock-limits.ts';
 import { onNodesWith } from '../draw-swarm-faults.ts';
 import type { Dependency, FaultTargets, LongTimers } from '../fault-targets.ts';
 import type { SwarmCluster } from '../kinds/drawing.ts';
@@ -69,13 +70,13 @@ const SLEW_PPM = 3_000;
 /** The `stalls` fault's base duration (`least`), and the maximum time added so that long timers can fire (`most`). */
 const STALLS_MICROS = { least: 30 * SECOND, most: 5 * MINUTE };
 
-export interface FocusOptions extends FaultTargets, TargetingOptions, Pick<SwarmCluster, 'trustsMonotonicClocks'> {
+export interface FocusOptions
+  extends FaultTargets, Omit<TargetingOptions, 'isFifo'>, Pick<SwarmCluster, 'trustsMonotonicClocks'> {
   readonly dependencies: readonly Dependency[];
   readonly definitions: readonly DrawableKind[];
   /** Whether the scenario's random faults may include this kind. */
   readonly draws: (kind: FaultKind) => boolean;
-  /** Whether the scenario declares a bound on clock skew or drift, which some situations would exceed. */
-  readonly limitsClocks: boolean;
+  readonly clockLimits: ClockLimits;
 }
 
 /** The situation to set up, and how many earlier runs set up the same one. The count picks the service to disrupt. */
@@ -155,12 +156,13 @@ export function stallsMicrosFor({ dueMicros, affordableMicros }: LongTimers): Mi
 
 /** Stalls the processes that read the date, and slows their wall clocks slightly so that timers seem to fire early. */
 function drawTargetedStalls(random: RandomStream, options: FocusOptions): Fault[] {
-  const { dateReaders = [], stopsKnownNodes, limitsClocks, draws, endMicros } = options;
+  const { dateReaders = [], stopsKnownNodes, clockLimits, draws, endMicros } = options;
   if (dateReaders.length === 0) return [];
   const where = { nodes: stopsKnownNodes ? [random.pick(dateReaders)] : dateReaders, at: 0, until: endMicros };
   const stalls: Fault = { kind: 'stalls', ...where, stallMicros: 2 * SECOND };
   const slew: Fault = { kind: 'clock-drift', ...where, driftPpm: -SLEW_PPM, clock: 'wall' };
-  return draws('clock-drift') && !limitsClocks ? [stalls, slew] : [stalls];
+  const isAllowed = clockLimits.skewMicros === undefined && (clockLimits.driftPpm ?? SLEW_PPM) >= SLEW_PPM;
+  return draws('clock-drift') && isAllowed ? [stalls, slew] : [stalls];
 }
 
 /** Kills one connection to each dependency. Connections from stubs are spared, because stubs aren't under test. */
@@ -195,8 +197,8 @@ function drawAbortedUploads(random: RandomStream, options: FocusOptions): CallFa
  * simulate.
  */
 function drawClocksBack(random: RandomStream, options: FocusOptions): Fault[] {
-  const { servers, dateReaders = [], limitsClocks, longTimers, endMicros } = options;
-  if (dateReaders.length === 0 || limitsClocks) return [];
+  const { servers, dateReaders = [], clockLimits, longTimers, endMicros } = options;
+  if (dateReaders.length === 0 || clockLimits.skewMicros !== undefined) return [];
   const longestMicros = Math.min(HOUR, longTimers?.affordableMicros ?? endMicros / 3);
   const unitMicros = longestMicros >= MINUTE ? MINUTE : MILLISECOND;
   const stepMicros = -Math.floor(longestMicros / unitMicros) * unitMicros;

@@ -32,8 +32,6 @@ export interface SwarmCluster {
   readonly maxStepMicros?: Micros;
   /** A `lost-member` fault removes `count` nodes from one of these groups. Default: no node is lost. */
   readonly losable?: { readonly groups: readonly (readonly NodeId[])[]; readonly count: number } | undefined;
-  /** Whether all links keep messages in order. No copy of an old message then arrives later. Default: false. */
-  readonly isFifo?: boolean;
   /** The kind of each node, by id. Default: state machines. */
   readonly nodeKinds?: readonly NodeKind[];
   /** The program versions that a `kill` fault can restart any server with. Default: none. */

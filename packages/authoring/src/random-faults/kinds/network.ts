@@ -123,7 +123,7 @@ const LINKS: Generators = {
     drawFields(drawing) {
       const { random } = drawing;
       const links = drawLinks(drawing);
-      if (random.chance(200_000) && drawing.cluster.isFifo !== true) {
+      if (random.chance(200_000)) {
         // These copies arrive in a later term or lease.
         const { delayMicros, until } = fitDelay(drawing, random.pick([30, 300, 1_200]) * MILLISECOND);
         const spreadMicros = Math.floor(delayMicros / 3);
@@ -181,9 +181,12 @@ function drawFlapping(drawing: FaultDrawing): Fault[] {
   const { random } = drawing;
   const periodMicros = random.pick([10, 100, 600]) * MILLISECOND;
   const lengthMicros = (periodMicros * random.pick([2, 5, 8])) / 10;
-  const links = drawLinks(drawing);
-  const windows = repeatWindow(drawing, { lengthMicros, gapMicros: periodMicros - lengthMicros, most: 12 });
-  return windows.map((window) => ({ kind: 'loss', ppm: 1_000_000, ...links, ...window }));
+  const nodes = drawNodes(drawing);
+  const windows = repeatWindow(drawing, { lengthMicros, gapMicros: periodMicros - lengthMicros, most: 8 });
+  const directions = random.chance(330_000) ? [{}] : [{ from: nodes }, { to: nodes }];
+  return windows.flatMap((window) =>
+    directions.map((links): Fault => ({ kind: 'loss', ppm: 1_000_000, ...links, ...window })),
+  );
 }
 
 /** Shortens a delay and its fault, so that the last delayed message arrives before all faults have ended. */

@@ -127,7 +127,7 @@ export class CallInterceptor {
   /** Counts a state machine's message as a call, and sends it unless a fault drops or delays it. */
   interceptMessage(node: SimNode, to: NodeId, code: number, payload: Typed): void {
     const { network, nowMicros } = this.#world;
-    const call: Call = { kind: payload.type, medium: 'message' };
+    const call: Call = { kind: payload.type, medium: 'message', isOrdered: network.link(node.id, to).fifo };
     const position = this.#count(node, call);
     if (position === undefined) return network.transmit(nowMicros, node.id, to, code, payload);
     const { action, awaits = call.kind } = this.#faultAt(position);

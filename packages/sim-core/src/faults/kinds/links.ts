@@ -118,6 +118,8 @@ const duplication = onLinks<DuplicationFault>({
   ],
   apply({ ppm, afterMicros, spreadMicros = 0 }, link) {
     if (afterMicros === undefined) link.addDuplication(ppm, spreadMicros);
+    // On a FIFO link, a copy can't arrive after later messages.
+    else if (link.fifo) link.addDuplication(ppm, 0);
     else link.impair().addReplay(ppm, afterMicros, afterMicros + spreadMicros);
   },
 });
