@@ -62,10 +62,10 @@ const FAULTS = s.object<FaultOptions>({
   simplifications: s.listOf(s.callable(), 'a list of functions'),
 });
 
-/** A plain number is refused, because it was probably meant as milliseconds. */
+/** Any number except 0 is refused, because it was probably meant as milliseconds. */
 function isClockSkew(skew: unknown): boolean {
   const micros = typeof skew === 'string' ? parseMicros(skew) : Number.NaN;
-  return Number.isInteger(micros) && micros >= 0 && micros <= 24 * HOUR;
+  return skew === 0 || (Number.isInteger(micros) && micros <= 24 * HOUR);
 }
 
 const RULES = s.object<RuleOptions>({

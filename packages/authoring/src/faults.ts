@@ -83,7 +83,7 @@ export interface FaultLimits {
    * Maximum difference between any two wall clocks, or between one of them and the true time. Default: each clock is
    * off by up to 30 seconds, and less in a short run.
    */
-  readonly clockSkew?: Exclude<Duration, number>;
+  readonly clockSkew?: Exclude<Duration, number> | 0;
   /** Maximum error in any clock's rate, in parts per million. Default: 83,333, which is chrony's fastest correction. */
   readonly clockDriftPpm?: number;
 }

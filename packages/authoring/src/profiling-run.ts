@@ -100,7 +100,7 @@ export function runProfiling(setup: ProfilingSetup): ActivityProfile {
 class ActivityRecorder {
   readonly busyRoutes = new Set<string>();
   readonly #diskUsers = new Set<string>();
-  readonly #uses = { readsWallClock: false, usesNetwork: false, sendsDatagrams: false, opensConnections: false };
+  readonly #uses = { usesNetwork: false, sendsDatagrams: false, opensConnections: false };
   readonly #contacts = new Map<string, readonly [string, string]>();
   readonly #timers = new Map<string, TimerUse>();
   readonly #calls = new Map<string, Omit<ProfiledCall, 'timeouts'> & { readonly times: Micros[] }>();
@@ -190,15 +190,7 @@ class ActivityRecorder {
         const { hops, view } = this.#run();
         if (hops >= BUSY_HOPS) this.busyRoutes.add(nameRoute(view.kindOf(host.id), message.type));
       };
-    const wall = (): Micros => {
-      this.#uses.readsWallClock = true;
-      return host.clock.wall();
-    };
-    return {
-      send: observed('send'),
-      sendWhenDurable: observed('sendWhenDurable'),
-      clock: { wall, monotonic: () => host.clock.monotonic() },
-    };
+    return { send: observed('send'), sendWhenDurable: observed('sendWhenDurable') };
   }
 
   #noteContact(from: string, to: string): void {

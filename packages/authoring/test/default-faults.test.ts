@@ -52,6 +52,10 @@ describe('by default, a state machine', () => {
     expect([...kindsOf(scenarioOf())]).toEqual(expect.arrayContaining([...network, ...machines]));
   });
 
+  it('gets clock steps even if it only reads its wall clock after a fault', () => {
+    expect(kindsOf(scenarioOf({}, onMonotonicClock))).toContain('clock-step');
+  });
+
   it('never reads a negative time', () => {
     const checks = [always('positive', ({ server }) => server.every(({ state }: any) => state.readingMicros >= 0))];
     const scenario = scenarioOf({ checks });
@@ -162,13 +166,13 @@ function isUp(node: { readonly isUp: boolean }): boolean {
 }
 
 it.each<[Options, string]>([
-  [{}, 'clock jumps (none of your programs reads the wall clock)'],
+  [{ faults: { except: ['crash'] } }, 'clocks that start over at a reboot (they need `crash`)'],
   [{}, 'a server that never returns (set `faults.atMost.lost`)'],
   [{ network: { fifo: true } }, 'reordering, very late messages (`network.fifo` is set)'],
   [{ faults: { except: ['duplication'] } }, 'duplicates (excluded in `faults`)'],
   [{ faults: ['crash'] }, 'power losses (run more seeds); kills, pauses,'],
 ])('a pass with %o says what it did not try: %s', (options, expected) => {
-  const scenario = scenarioOf(options, onMonotonicClock);
+  const scenario = scenarioOf(options);
   scenario.learning!.learn();
   expect(scenario.describeUntried!({})).toContain(expected);
 });
@@ -176,11 +180,11 @@ it.each<[Options, string]>([
 it.each<[Options, Partial<Fault>, string | undefined]>([
   [{}, { kind: 'clock-step', stepMicros: SECOND }, "faults: { atMost: { clockSkew: '250ms' } }"],
   [{}, { kind: 'clock-drift', driftPpm: -80_000 }, 'faults: { atMost: { clockDriftPpm: 200 } }'],
-  [{ faults: { atMost: { clockSkew: '1s' } } }, { kind: 'clock-step', stepMicros: SECOND }, "except: ['clock-step']"],
+  [{ faults: { atMost: { clockSkew: '1s' } } }, { kind: 'clock-step', stepMicros: SECOND }, 'stay within your'],
   [{}, { kind: 'late-delivery' }, 'network: { fifo: true }'],
   [{}, { kind: 'crash' }, undefined],
   [{ faults: ['duplication'] }, { kind: 'duplication' }, undefined],
 ])('with %o, a failure that needs %o suggests %s', (options, fault, option) => {
   const lines = scenarioOf(options).describeAssumptions!({ settings: null, faults: [fault as Fault] });
-  expect(lines.slice(1)).toEqual(option === undefined ? [] : [expect.stringContaining(option)]);
+  expect(lines.slice(-1)).toEqual(option === undefined ? [] : [expect.stringContaining(option)]);
 });

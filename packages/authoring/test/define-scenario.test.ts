@@ -138,7 +138,7 @@ describe('faults', () => {
     const common = kinds(defineScenario(options));
     expect([...common]).toEqual(expect.arrayContaining(['call-fault', 'crash', 'partition', 'pause', 'slow-link']));
     expect(common).not.toContain('deploy');
-    common.delete('crash');
+    for (const kind of ['crash', 'clock-reset'] as const) common.delete(kind);
     expect(kinds(scenario({ on: ['server'], except: ['crash'] }))).toEqual(common);
     expect([...kinds(defineScenario({ ...options, faults: { draw: () => ({ settings: {}, faults: [] }) } }))]).toEqual(
       [],

@@ -93,9 +93,9 @@ describe('faults that target calls', () => {
   });
 });
 
-it('draws no disk or wall-clock faults for nodes that use neither, unless the scenario lists them', () => {
+it("draws no disk faults for nodes that don't use a disk, unless the scenario lists them", () => {
   const ofDisks = FAULT_DEFINITIONS.filter(({ family }) => family === 'disks').map(({ kind }) => kind);
-  const isFutile = ({ kind }: Fault): boolean => ofDisks.includes(kind) || kind === 'clock-step';
+  const isFutile = ({ kind }: Fault): boolean => ofDisks.includes(kind);
   expect(faultsOf(scenarioWith('all'), 0, 100).filter(isFutile)).toEqual([]);
   expect(faultsOf(scenarioWith(['slow-disk']), 0, 10).filter(isFutile)).not.toEqual([]);
 });

@@ -23,7 +23,8 @@ export function describeUntried(
   for (const { kind, words } of DEFAULT_FAULTS) {
     const mayHaveHitCall = CALL_ACTIONS.includes(kind) && allowed.draws(kind) && wasTried('call-fault');
     if (words === undefined || wasTried(kind) || mayHaveHitCall || !isMeaningful(kind, nodes)) continue;
-    add(explainUntried(kind, allowed, profiled), words);
+    const isVetoed = allowed.limitsImpairment && `unfired/${kind}` in coverage;
+    add(isVetoed ? 'limited by `faults.atMost`' : explainUntried(kind, allowed, profiled), words);
   }
   const hasBrokenDisk = FAULT_DEFINITIONS.some(({ kind, damagesDurable }) => damagesDurable === true && wasTried(kind));
   if (!hasBrokenDisk && (profiled?.profile.diskUsers.length ?? 0) > 0) add('opt-in', 'broken disks');
@@ -37,28 +38,34 @@ function explainUntried(kind: FaultKind, allowed: FaultPlan, profiled: ProfiledS
   return (profiled && explainFutility(kind, profiled)) ?? 'run more seeds';
 }
 
-/** Returns two lines for each assumption that would rule out one of a shrunk run's faults: its words and its option. */
+/** Describes each assumption that would rule out one of a shrunk run's faults, and the line that declares it. */
 export function describeAssumptions(allowed: FaultPlan, faults: readonly Fault[]): string[] {
   // The user has asked for every fault that the scenario lists.
   if (allowed.namesKinds || !allowed.isDrawn) return [];
-  const options = new Map<string, string>();
+  const advice = new Map<string, readonly string[]>();
   for (const { kind, assumption } of DEFAULT_FAULTS) {
     const needed = faults.find((fault) => fault.kind === kind);
     if (assumption === undefined || needed === undefined) continue;
-    const { words, option = `faults: { except: ['${kind}'] }` } = suggestBound(allowed, needed) ?? assumption;
-    options.set(words, option);
+    const limit = findDeclaredLimit(allowed, kind);
+    const { words, option = `faults: { except: ['${kind}'] }` } = suggestBound(needed) ?? assumption;
+    const verb = allowed.hasOptions && option.startsWith('faults') ? 'merge this into your `faults`' : 'declare that';
+    if (limit === undefined) advice.set(words, [`if your system may assume that ${words}, ${verb}:`, option]);
+    else advice.set(limit, [`the clocks stay within your \`atMost.${limit}\``]);
   }
-  return [...options].flatMap(([words, option]) => [`if your system may assume that ${words}, declare that:`, option]);
+  return [...advice.values()].flat();
 }
 
-/** Returns a bound that rules out this fault, unless the scenario has declared its own. */
-function suggestBound({ clockLimits }: FaultPlan, fault: Fault): DefaultFault['assumption'] {
+function findDeclaredLimit({ clockLimits }: FaultPlan, kind: FaultKind): string | undefined {
+  if (kind === 'clock-step' && clockLimits.skewMicros !== undefined) return 'clockSkew';
+  return kind === 'clock-drift' && clockLimits.driftPpm !== undefined ? 'clockDriftPpm' : undefined;
+}
+
+/** Returns a bound that rules out this fault, if a usual one does. */
+function suggestBound(fault: Fault): DefaultFault['assumption'] {
   const { skewMillis, driftPpm } = SUGGESTED;
-  const isLargeStep = fault.kind === 'clock-step' && Math.abs(fault.stepMicros) > skewMillis * MILLISECOND;
-  if (isLargeStep && clockLimits.skewMicros === undefined)
+  if (fault.kind === 'clock-step' && Math.abs(fault.stepMicros) > skewMillis * MILLISECOND)
     return { words: 'clock skew is bounded', option: `faults: { atMost: { clockSkew: '${skewMillis}ms' } }` };
-  const isFastDrift = fault.kind === 'clock-drift' && Math.abs(fault.driftPpm) > driftPpm;
-  if (isFastDrift && clockLimits.driftPpm === undefined)
+  if (fault.kind === 'clock-drift' && Math.abs(fault.driftPpm) > driftPpm)
     return { words: 'clock drift is bounded', option: `faults: { atMost: { clockDriftPpm: ${driftPpm} } }` };
   return undefined;
 }

@@ -52,6 +52,8 @@ export class FaultPlan {
   readonly hasOrderedWrites: boolean;
   /** Whether a check such as `raftKit` adds faults of its own. */
   readonly hasKit: boolean;
+  /** Whether the scenario has a `faults` option that says more than the default. */
+  readonly hasOptions: boolean;
   readonly clockLimits: ClockLimits;
   /** The kinds to draw. Undefined means all kinds. */
   readonly #named: readonly FaultKind[] | undefined;
@@ -69,6 +71,7 @@ export class FaultPlan {
   ) {
     this.#extension = extension;
     this.hasKit = kit !== undefined;
+    this.hasOptions = Object.keys(options).length > 1 || options.kinds !== 'common';
     const { kinds: given = 'common', except = [], on, atMost = {}, timeouts } = options;
     this.isDefault = given === 'common';
     const kinds = given === 'common' ? DEFAULT_KINDS.filter((kind) => kit?.survives(kind) ?? true) : given;
@@ -84,7 +87,7 @@ export class FaultPlan {
     this.fixed = listed?.filter((kind) => typeof kind === 'object') ?? [];
     this.#limits = atMost;
     const { clockSkew, clockDriftPpm } = atMost;
-    const skewMicros = clockSkew === undefined ? undefined : parseMicros(clockSkew);
+    const skewMicros = clockSkew === undefined ? undefined : parseMicros(clockSkew === 0 ? '0s' : clockSkew);
     this.clockLimits = { skewMicros, driftPpm: clockDriftPpm };
     this.on = on;
     this.#timeouts = timeouts?.map((timeout) => toMicros(timeout, '`faults.timeouts`'));
@@ -143,6 +146,8 @@ export class FaultPlan {
       throw new ContractError(
         `\`faults.atMost.${name}\` has no effect without the fault '${kind}': enable that fault, or remove the limit`,
       );
+    if (this.maxLost > (this.#limits.impaired ?? Infinity))
+      throw new ContractError('`faults.atMost.lost` exceeds `impaired`, but a lost server is impaired too: raise that');
     if (this.limitsClocks && this.namedKinds.includes('clock-jitter'))
       throw new ContractError("'clock-jitter' would exceed the clock limits in `faults.atMost`: remove one of them");
   }

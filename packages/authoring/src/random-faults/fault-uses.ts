@@ -28,19 +28,16 @@ export function isMeaningful(kind: FaultKind, nodes: Nodes): boolean {
 /** Returns the servers that random faults of this kind may target. */
 export function listTargets({ kind, family }: FaultDefinition, scenario: ProfiledScenario): NodeId[] {
   const { allowed, profile, targets } = scenario;
-  const { servers, groups, ownServers, linuxClocks, dateReaders } = targets;
+  const { servers, groups, ownServers, linuxClocks } = targets;
   const supporting = servers.filter((id) => supportsFault(targets, id, kind));
   const among = (ids: readonly NodeId[]): NodeId[] => supporting.filter((id) => ids.includes(id));
   if (kind === 'clock-reset') return among(linuxClocks);
   if (allowed.namesKinds) return supporting;
   if (family === 'disks') return among(profile.diskUsers.flatMap((group) => groups[group] ?? []));
   if (family !== 'clocks' || kind === 'start-date') return supporting;
-  // Users trust the clock of a ready-made server.
-  const own = allowed.on === undefined ? among(ownServers) : supporting;
-  if (kind !== 'clock-step') return own;
-  const readsWallClock = (id: NodeId): boolean =>
-    hasFeature(targets, 'dates', id) ? dateReaders?.includes(id) !== false : profile.readsWallClock;
-  return own.filter(readsWallClock);
+  // Users trust the clock of a ready-made server. Their own programs may only read theirs after a fault, as in a
+  // takeover, so the fault-free run can't tell us which ones to skip.
+  return allowed.on === undefined ? among(ownServers) : supporting;
 }
 
 /** Explains why a fault kind can't affect the scenario, or returns undefined if it may. */
@@ -63,9 +60,8 @@ export function explainFutility(kind: FaultKind, scenario: ProfiledScenario): st
   if (allowed.limitsClocks && kind === 'clock-jitter') return 'clock errors are bounded';
   if (kind === 'clock-step' && allowed.clockLimits.skewMicros === 0) return '`clockSkew` is 0';
   if (kind === 'clock-drift' && allowed.clockLimits.driftPpm === 0) return '`clockDriftPpm` is 0';
-  if (listTargets(definition, scenario).length > 0) return undefined;
-  if (kind === 'clock-reset') return 'no node has such a clock';
-  return kind === 'clock-step' ? 'none of your programs reads the wall clock' : 'they apply to none of your programs';
+  if (kind === 'clock-reset' && !allowed.allows('crash')) return 'they need `crash`';
+  return listTargets(definition, scenario).length > 0 ? undefined : 'they apply to none of your programs';
 }
 
 /** Returns the groups of the user's own servers that can lose as many members as `atMost.lost` allows. */

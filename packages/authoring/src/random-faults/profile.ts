@@ -12,7 +12,6 @@ export interface ActivityProfile extends Profile {
   readonly calls: readonly ProfiledCall[];
   /** The groups that use their disks: real servers, processes that modify files, and state machines that do I/O. */
   readonly diskUsers: readonly string[];
-  readonly readsWallClock: boolean;
   /** Whether any node sent a message to another. */
   readonly usesNetwork: boolean;
   /** Whether any node sent a UDP datagram or a state machine's message to another. */

@@ -21,7 +21,8 @@ export const lostMember: FaultDefinition<LostMemberFault> = {
   fields: [NODES_FIELD],
   isMomentary: true,
   impairs: ({ nodes }) => nodes,
-  inWords: ({ nodes }, namesOf) => `${namesOf(nodes)} shuts down and never returns, so its clients must fail over`,
+  inWords: ({ nodes }, namesOf) =>
+    `${namesOf(nodes)} ${nodes.length > 1 ? 'shut down and never return' : 'shuts down and never returns'}`,
   begin(_fault, nodes, world) {
     world.results.tally.sometimes('effect/lost-member');
     for (const node of nodes) {
