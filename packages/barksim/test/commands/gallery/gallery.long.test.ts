@@ -8,7 +8,7 @@ import { barksim } from '../../support/run-barksim.ts';
 it('shows an incident with its source, its story and the control', async () => {
   const { stdout } = await barksim(['gallery', 'rethinkdb-2016']);
   expect(stdout).toMatch(
-    /^A removed RethinkDB server .*\nhttps:.*Violated: an election has one winner\n.*Fault \(replay\)/s,
+    /^A removed RethinkDB server .*\nhttps:.*Violated: an election has one winner\n.*Fault \(duplication\)/s,
   );
   expect(stdout).toMatch(/Control: without the bug forgets-leaving\. The same run passes\.\n$/);
 });
