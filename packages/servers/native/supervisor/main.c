@@ -71,7 +71,7 @@ static void signal_server(int connection, int signal) {
   if (process != NULL) signal_process(process, signal, 0);
 }
 
-static void carry_out(const struct request *request, const char *bytes) {
+static void carry_out(const struct request *request, char *bytes) {
   switch (request->operation) {
     case REQUEST_BOOT: return boot(request->argument, bytes);
     case REQUEST_KILL:

@@ -232,7 +232,8 @@ struct sync_scope scope_of_sync(const struct stat *status, enum sync_kind kind) 
 static bool concerns(struct sync_scope scope, const struct change *change) {
   if (change->number > (change->kind == CHANGE_ENTRY ? scope.last_entry : scope.last_write)) return false;
   if (scope.inode == 0 || scope.inode == change->from_directory || scope.inode == change->to_directory) return true;
-  return scope.inode == change->inode && (change->kind != CHANGE_ENTRY || scope.covers_renames || change->is_first_name);
+  if (scope.inode != change->inode) return false;
+  return change->kind != CHANGE_ENTRY || scope.covers_renames || change->is_first_name;
 }
 
 /* Whether two paths are equal, or one is inside the other. Either may be NULL. */

@@ -2,6 +2,7 @@
 
 #include <sys/mman.h>
 
+#include "core/call-table.h"
 #include "core/machine.h"
 #include "core/random.h"
 #include "core/tracee.h"
