@@ -207,6 +207,7 @@ export class SimNode {
       bootCount: this.bootCount,
       expectedExitCount: this.expectedExitCount,
       hasExited: this.hasExited,
+      hasPower: this.hasPower,
       awaitsBoot: this.awaitsBoot,
       parked: this.parked,
       timerReleaseMicros: this.timerReleaseMicros,
