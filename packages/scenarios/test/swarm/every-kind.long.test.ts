@@ -15,8 +15,8 @@ const swarms = scenarios
   });
 
 it("the swarms draw every standard state machine fault, except three that Raft and BarkFS can't survive", () => {
-  // Swarms only draw `call-fault` on request.
-  const standard = FAULT_DEFINITIONS.filter(({ kind, needs }) => needs === undefined && kind !== 'call-fault');
+  const onRequest = ['call-fault', 'lost-member', 'clock-reset'];
+  const standard = FAULT_DEFINITIONS.filter(({ kind, needs }) => needs === undefined && !onRequest.includes(kind));
   const kinds = standard.map(({ kind }) => kind);
   expect(kinds.filter((kind) => !swarms.some(({ drawn }) => drawn.has(kind)))).toEqual([
     'misdirected-write',

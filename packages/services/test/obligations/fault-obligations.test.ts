@@ -85,6 +85,9 @@ it('reports a role that no node ever has', async () => {
 });
 
 it('default faults must have some effect, however few seeds run', async () => {
-  const idle = withFaults({ except: ['partition', 'slow-link', 'call-fault', 'pause'], atMost: { impaired: 0 } });
+  const idle = withFaults({
+    except: ['partition', 'slow-link', 'call-fault', 'pause', 'clock-step', 'clock-drift'],
+    atMost: { impaired: 0 },
+  });
   expect((await judge(idle, 2))[0]).toBe('incomplete');
 });

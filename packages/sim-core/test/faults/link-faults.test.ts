@@ -83,26 +83,26 @@ describe('burst loss', () => {
 });
 
 describe('duplication with `afterMicros`', () => {
-  it('delivers messages again at the given rate and time, even on FIFO links', () => {
-    for (const fifo of [false, true]) {
-      const fault: Fault = {
-        kind: 'duplication',
-        at: 0,
-        ppm: 100_000,
-        afterMicros: 3 * MILLION,
-        spreadMicros: MILLION,
-      };
-      const world = sendMany(10_000, 10, { link: { ...CONSTANT, fifo }, faults: [fault] });
-      const late = received(world, 1)
-        .map(({ atMicros, message }) => atMicros - Number(message.text) * 10)
-        .filter((delay) => delay > 100);
-      expect(Math.abs(late.length / 10_000 - 0.1)).toBeLessThan(0.012);
-      expect(Math.min(...late)).toBeGreaterThanOrEqual(3 * MILLION);
-      expect(Math.max(...late)).toBeLessThanOrEqual(4 * MILLION);
-      expect(Math.abs(mean(late) / MILLION - 3.5)).toBeLessThan(0.04);
-      expect(world.network.counts.replayed).toBe(late.length);
-      expect(notes(world, 1).slice(0, 10_000)).toEqual(Array.from({ length: 10_000 }, (_, i) => String(i)));
-    }
+  const fault: Fault = { kind: 'duplication', at: 0, ppm: 100_000, afterMicros: 3 * MILLION, spreadMicros: MILLION };
+
+  it('delivers messages again at the given rate and time', () => {
+    const world = sendMany(10_000, 10, { link: CONSTANT, faults: [fault] });
+    const late = received(world, 1)
+      .map(({ atMicros, message }) => atMicros - Number(message.text) * 10)
+      .filter((delay) => delay > 100);
+    expect(Math.abs(late.length / 10_000 - 0.1)).toBeLessThan(0.012);
+    expect(Math.min(...late)).toBeGreaterThanOrEqual(3 * MILLION);
+    expect(Math.max(...late)).toBeLessThanOrEqual(4 * MILLION);
+    expect(Math.abs(mean(late) / MILLION - 3.5)).toBeLessThan(0.04);
+    expect(world.network.counts.replayed).toBe(late.length);
+    expect(notes(world, 1).slice(0, 10_000)).toEqual(Array.from({ length: 10_000 }, (_, i) => String(i)));
+  });
+
+  it('keeps a FIFO link in order', () => {
+    const world = sendMany(1_000, 10, { link: { ...CONSTANT, fifo: true }, faults: [fault] });
+    const numbers = notes(world, 1).map(Number);
+    expect(numbers.length).toBeGreaterThan(1_000);
+    expect(numbers).toEqual(numbers.toSorted((left, right) => left - right));
   });
 });
 

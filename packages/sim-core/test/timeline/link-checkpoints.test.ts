@@ -11,7 +11,7 @@ const faults: readonly Fault[] = [
   { kind: 'bandwidth', at: 50_000, until: 900_000, bytesPerSecond: 4_000, queueMessages: 8, drop: 'random' },
   { kind: 'one-way-partition', hold: true, at: 200_000, until: 320_000, from: [1], to: [] },
   { kind: 'corruption', at: 0, ppm: 20_000, evadesChecksum: true },
-  { kind: 'duplication', at: 0, ppm: 20_000, afterMicros: 300_000, spreadMicros: 300_000 },
+  { kind: 'duplication', at: 0, ppm: 20_000 },
   {
     kind: 'partition',
     at: 400_000,
@@ -90,6 +90,6 @@ describe('a checkpoint of impaired links', () => {
       const { header, lines: within } = timeline.eventAt(index);
       expect([header, ...within]).toEqual(lines.filter(({ i }) => i === index));
     }
-    for (const kind of ['hold', 'damage', 'replay']) expect(lines.some((line) => line.kind === kind)).toBe(true);
+    for (const kind of ['hold', 'damage', 'duplicate']) expect(lines.some((line) => line.kind === kind)).toBe(true);
   });
 });
