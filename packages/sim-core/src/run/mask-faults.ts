@@ -24,6 +24,8 @@ export function maskFault(fault: Fault, { mask }: Secrets): Fault {
   if (fault.kind !== 'call-fault') return fault;
   const call = fault.call && maskName(fault.call, mask);
   const awaits = fault.awaits && maskName(fault.awaits, mask);
-  if (call === fault.call && awaits === fault.awaits) return fault;
-  return { ...fault, ...(call && { call }), ...(awaits && { awaits }) };
+  const knownFileCalls = fault.knownFileCalls?.map((known) => maskName(known, mask));
+  const keepsKnown = knownFileCalls?.every((known, index) => known === fault.knownFileCalls![index]) ?? true;
+  if (call === fault.call && awaits === fault.awaits && keepsKnown) return fault;
+  return { ...fault, ...(call && { call }), ...(awaits && { awaits }), ...(knownFileCalls && { knownFileCalls }) };
 }

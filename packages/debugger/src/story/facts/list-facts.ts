@@ -181,7 +181,7 @@ function readLine(line: TraceLine, at: Moment, nodes: RunNodes, connections: rea
       { kind: 'fault', at, node, fault: hit, targets: [hit.callee ?? node], broken: findBrokenAt(at, connections) },
     ];
   if (end !== undefined) return [{ kind: 'life', at, node, change: end }];
-  if (kind === 'boot') return [{ kind: 'life', at, node, change: { type: 'restart' } }];
+  if (kind === 'boot' && type !== 'first') return [{ kind: 'life', at, node, change: { type: 'restart' } }];
   // These two kinds are reported when they hit a call or connection, rather than when they start.
   if (kind !== 'fault' || type === 'call-fault' || type === 'dead-connection') return [];
   const plan = data as Fault;

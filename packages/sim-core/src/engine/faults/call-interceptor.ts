@@ -10,7 +10,7 @@ import {
   type CallAction,
   type Interference,
 } from '../../values/calls.ts';
-import type { FaultWindow, Target } from '../../values/fault-data.ts';
+import type { AnyFault, FaultWindow, Target } from '../../values/fault-data.ts';
 import type { NodeId, Typed } from '../../values/ids.ts';
 import { formatMicros, MILLISECOND, type Micros } from '../../values/time.ts';
 import type { CallFaultFact } from '../../trace/facts.ts';
@@ -170,11 +170,14 @@ export class CallInterceptor {
   }
 
   #matches({ position, made }: CallTarget, call: Call): boolean {
-    const { call: kind = call.kind, follows } = this.#faultAt(position);
+    const { call: kind = call.kind, follows, knownFileCalls } = this.#faultAt(position);
     if (!standsFor(kind, call.kind)) return false;
+    const isNew = made.get(call.kind) === 1;
+    if (knownFileCalls !== undefined)
+      return isNew && call.medium === 'file' && !knownFileCalls.some((known) => standsFor(known, call.kind));
     if (follows === undefined) return true;
     const isAfter = this.#targets.some((target) => target.position === position - 1 && target.affected > 0);
-    return isAfter && (follows === 'any-call' || made.get(call.kind) === 1);
+    return isAfter && (follows === 'any-call' || isNew);
   }
 
   /**
@@ -182,7 +185,7 @@ export class CallInterceptor {
    * `follows`, so the shrinker can remove that one.
    */
   #resolve(target: CallTarget, { kind }: Call): void {
-    const { follows, ...fault } = this.#faultAt(target.position);
+    const { follows, knownFileCalls: _known, ...fault } = this.#faultAt(target.position);
     if (fault.call !== undefined && follows === undefined) return;
     target.matched = target.made.get(kind)!;
     const resolved: CallFault = { ...fault, call: kind, occurrence: target.matched };
@@ -214,7 +217,9 @@ export class CallInterceptor {
     if (this.#world.faults.core !== null || !this.#targets.some((target) => target.position === position)) return;
     const fault = this.#faultAt(position);
     this.#recordHit(position, node, call);
-    this.#addEffect({ position, node: node.id });
+    const bootsAgainAtOnce =
+      fault.action !== 'pause' && this.#world.bootingNode === node.id && node.state === undefined;
+    if (!bootsAgainAtOnce) this.#addEffect({ position, node: node.id });
     if (fault.action === 'pause') return pauseNode(node);
     const stop = new StopSignal(lossOf(fault));
     // A process's runtime keeps the signal from its program.
@@ -313,6 +318,12 @@ export class CallInterceptor {
   }
 }
 
+/** Returns the nodes whose first boot waits for this fault to start. */
+export function listAwaitingBoot(fault: AnyFault): readonly NodeId[] {
+  const { at, nodes, fromBoot } = fault as CallFault;
+  return fromBoot === true && at === 0 ? (nodes as readonly NodeId[]) : [];
+}
+
 function lossOf(fault: CallFault): WithLoss {
   return fault.action === 'kill' ? { loss: 'process' } : fault;
 }
@@ -395,4 +406,14 @@ export interface CallFault extends FaultWindow, WithSurvivors {
    * as usual, and `new-call` only matches a kind of call that the nodes haven't made since this fault's start time.
    */
   readonly follows?: 'any-call' | 'new-call';
+  /**
+   * Restricts the fault to file operations of other kinds than these, and to the first one of each kind. That's how
+   * random faults reach the operations that a fault-free run doesn't make.
+   */
+  readonly knownFileCalls?: readonly string[];
+  /**
+   * With `at: 0`, makes the nodes' first boot wait for the fault, so that it can hit the calls that they make there.
+   * A node that it stops in its first `start` boots again at once. Only one fault can have this. Default: false.
+   */
+  readonly fromBoot?: boolean;
 }

@@ -12,9 +12,10 @@ import { PLAYED_ROLE, UNPLAYED_ROLE } from '../../properties/rules.ts';
 import type { Micros } from '../../values/time.ts';
 import { ContractError } from '../../validation/contract-error.ts';
 import { settleClock } from '../node/node-clock.ts';
+import { endOutage } from '../node/node-life.ts';
 import type { SimNode } from '../node/sim-node.ts';
 import type { World } from '../world.ts';
-import { CallInterceptor } from './call-interceptor.ts';
+import { CallInterceptor, listAwaitingBoot } from './call-interceptor.ts';
 import { checkFaults, checkNode } from './check-fault.ts';
 import { isWithinBudget, type FaultBudget } from './fault-budget.ts';
 import type { FaultEffect, FaultEffects } from './fault-effect.ts';
@@ -74,6 +75,8 @@ export class FaultController {
     this.faults = [...faults];
     this.#plannedCount = faults.length;
     checkFaults(faults, 'plan.faults', kinds, { nodeCount: world.nodes.length, roles: Object.keys(roles) });
+    if (faults.filter((fault) => listAwaitingBoot(fault).length > 0).length > 1)
+      throw new ContractError('several faults in the plan have `fromBoot`: expected at most one');
     for (const [position, fault] of faults.entries()) {
       const problem = this.#effectOf(fault).problem?.(fault, world);
       if (problem !== undefined) throw new ContractError(`plan.faults[${position}].${problem}`);
@@ -95,7 +98,9 @@ export class FaultController {
   }
 
   scheduleAll(): void {
-    for (const [position, fault] of this.faults.entries()) this.#schedule(fault.at, FAULT, position, fault);
+    // No other event may see a node that has never booted.
+    for (const [position, fault] of this.faults.entries())
+      this.#schedule(fault.at, FAULT, position, fault, listAwaitingBoot(fault).length > 0 ? 0 : undefined);
   }
 
   /**
@@ -138,6 +143,12 @@ export class FaultController {
   }
 
   fire(position: number): void {
+    const awaitingBoot = listAwaitingBoot(this.faults[position]!);
+    this.#start(position);
+    for (const id of awaitingBoot) endOutage(this.#world.nodes[id]!, this.#world);
+  }
+
+  #start(position: number): void {
     const planned = this.faults[position]!;
     const fault = resolveRoles(planned, this.#effectOf(planned).fields, (role) => this.#resolveRole(role));
     const isVetoed = fault !== undefined && this.#exceedsBudget(fault);

@@ -2,7 +2,7 @@
 import { ContractError } from '../../validation/contract-error.ts';
 import { refusePromises } from '../handlers/moment.ts';
 import { findProgramEnd, type ProgramEnd } from '../handlers/exit-signal.ts';
-import { endProgram } from './node-life.ts';
+import { endOutage, endProgram, stopProgram } from './node-life.ts';
 import type { SimNode } from './sim-node.ts';
 import type { World } from '../world.ts';
 
@@ -23,17 +23,19 @@ export function boot(node: SimNode, world: World): void {
     world.results.tally.sometimes('effect/clock-reset');
   }
   node.hasPower = true;
-  world.tracer?.within('boot', { node: node.name });
+  world.tracer?.within('boot', { node: node.name, ...(node.bootCount === 1 && { type: 'first' }) });
   world.aliasDetector?.sealOptions(node);
   world.isInHandler = true;
   world.bootingNode = node.id;
+  const { calls } = world.faults;
+  const hitCount = calls.affectedCalls.length;
   let state: unknown;
   let end: ProgramEnd | undefined;
   try {
     state = node.program.start(node.host, node.options);
-    world.faults.calls.throwIfStopped();
+    calls.throwIfStopped();
   } catch (thrown) {
-    const error = world.faults.calls.takeStop() ?? thrown;
+    const error = calls.takeStop() ?? thrown;
     end = findProgramEnd(error);
     if (end === undefined) throw error;
   }
@@ -46,7 +48,12 @@ export function boot(node: SimNode, world: World): void {
   if (end === undefined && world.strict) refusePromises(world);
   world.isInHandler = false;
   world.bootingNode = -1;
-  if (end !== undefined) return endProgram(node, world, end);
+  if (end !== undefined) {
+    if (node.state !== undefined || calls.affectedCalls.length === hitCount) return endProgram(node, world, end);
+    // A fault has ended the first boot. The next one can't wait, because checks expect every node to have a state.
+    stopProgram(node, world, end);
+    return endOutage(node, world);
+  }
   node.state = state;
   world.aliasDetector?.scanState(node);
   world.observer?.onBoot?.(node.id);

@@ -121,16 +121,10 @@ function stopProcess(node: SimNode, world: World): void {
 
 /** Stops a program that exited or hit an uncaught disk error, and schedules a restart if its policy allows. */
 export function endProgram(node: SimNode, world: World, reason: ProgramEnd): void {
-  if (reason instanceof StopSignal) return beginOutage(node, reason.crash, world);
-  const isExit = reason instanceof ExitSignal;
-  const fact: ProgramEndFact = isExit
-    ? { type: 'exit', code: reason.code }
-    : { type: 'disk-error', message: reason.message };
-  world.tracer?.within('exit', { node: node.name, fact });
-  world.results.tally.sometimes(isExit ? 'node/exited' : 'node/stopped-by-disk-error');
   const isReplaced = node.replacement?.phase === 'stopping';
-  if (isExit && reason.code === 0) endProcess(node, world);
-  else killProcess(node, world);
+  stopProgram(node, world, reason);
+  if (reason instanceof StopSignal) return;
+  const isExit = reason instanceof ExitSignal;
   const staysDown = isExit ? !node.restartsAfter(reason.code) : world.faults.calls.willRestart(node);
   if (staysDown && !isReplaced) {
     node.hasExited = true;
@@ -142,6 +136,19 @@ export function endProgram(node: SimNode, world: World, reason: ProgramEnd): voi
   const leftMicros = world.quietFromMicros - world.nowMicros;
   const delay = !isExit && leftMicros >= 0 ? Math.min(usualDelay, Math.max(1, leftMicros)) : usualDelay;
   world.queue.push(world.nowMicros + delay, tie, RESTART, node.id, 0, 0, 0, undefined);
+}
+
+/** Begins an outage because the program has ended. The caller is responsible for the restart. */
+export function stopProgram(node: SimNode, world: World, reason: ProgramEnd): void {
+  if (reason instanceof StopSignal) return beginOutage(node, reason.crash, world);
+  const isExit = reason instanceof ExitSignal;
+  const fact: ProgramEndFact = isExit
+    ? { type: 'exit', code: reason.code }
+    : { type: 'disk-error', message: reason.message };
+  world.tracer?.within('exit', { node: node.name, fact });
+  world.results.tally.sometimes(isExit ? 'node/exited' : 'node/stopped-by-disk-error');
+  if (isExit && reason.code === 0) endProcess(node, world);
+  else killProcess(node, world);
 }
 
 /** Returns the restart delay. It grows while the run waits for an overdue recovery, since boots are expensive. */

@@ -51,9 +51,18 @@ export const callFault: FaultDefinition<CallFault> = {
       default: null,
       description: "only count calls (or new kinds of calls) made after the plan's previous fault took effect",
     },
+    {
+      name: 'knownFileCalls',
+      type: 'texts',
+      default: null,
+      description: 'only count the first file operation of each kind, except for these kinds',
+    },
+    { name: 'fromBoot', type: 'flag', default: false, description: "the first boot's calls count too" },
     SURVIVES_FIELD,
   ],
-  problem({ action, callees, survives }) {
+  problem({ action, nodes, callees, survives, fromBoot }) {
+    if (fromBoot === true && nodes.some((node) => typeof node !== 'number'))
+      return 'nodes has a role, but no node plays one before it boots: name the nodes, or remove `fromBoot`';
     if (action === 'crash-callee' && callees === undefined)
       return 'action is `crash-callee`, which requires `callees`: list the nodes that may lose power after replying';
     if (survives !== undefined && action !== 'crash' && action !== 'crash-callee')

@@ -141,3 +141,38 @@ it('restarts a program that stopped on a failed write by the time that the fault
   world.runUntil(2_000_000);
   expect(world.view.bootCountOf(1)).toBe(2);
 });
+
+describe('a fault with `fromBoot`', () => {
+  const installer = inbox({
+    start(host) {
+      if (host.disk.cell('header').read() !== undefined) return;
+      host.disk.cell('header').write(1);
+      host.disk.cell('body').write(2);
+    },
+  });
+  const atBoot = { ...fault, at: 0, fromBoot: true };
+
+  it.each<[Partial<CallFault>, unknown[]]>([
+    [{ action: 'kill' }, [1, undefined]],
+    [{ action: 'fail', occurrence: 2 }, [1, undefined]],
+    [{ action: 'crash' }, [1, 2]],
+  ])('interrupts the first start, and the node is up again after one event: %j', (extra, cells) => {
+    const world = worldOf({ programs: [inbox(), installer], faults: [{ ...atBoot, ...extra }] });
+    world.step(0);
+    const { disk } = hostOf(world, 1);
+    expect([world.view.isUp(1), world.view.bootCountOf(1)]).toEqual([true, 2]);
+    expect([disk.cell('header').read(), disk.cell('body').read()]).toEqual(cells);
+    world.runUntil(60_000);
+    expect([world.view.isUp(1), world.view.bootCountOf(1)]).toEqual([true, 2]);
+  });
+
+  it('must be the only one', () => {
+    expect(() => worldOf({ faults: [atBoot, { ...atBoot, nodes: [0] }] })).toThrow('expected at most one');
+  });
+});
+
+it('a fault with `knownFileCalls` skips those calls and all messages', () => {
+  const world = run({ knownFileCalls: ['write step'] }, false);
+  expect([world.view.isUp(1), effectsOf(world)]).toEqual([false, [1, 'first', 'second', 1]]);
+  expect(run({ knownFileCalls: ['write step', 'append wal'] }, false).view.isUp(1)).toBe(true);
+});
