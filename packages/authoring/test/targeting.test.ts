@@ -1,4 +1,5 @@
 import {
+  DiskError,
   FAULT_DEFINITIONS,
   learnAndDraw,
   runSeed,
@@ -10,7 +11,7 @@ import {
 } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import type { FaultChoice } from '../src/faults.ts';
-import { defineScenario, program, type Node } from '../src/index.ts';
+import { always, defineScenario, program, type Node, type Program } from '../src/index.ts';
 
 type Message = { readonly type: 'ask' } | { readonly type: 'answer' };
 
@@ -98,4 +99,55 @@ it("draws no disk faults for nodes that don't use a disk, unless the scenario li
   const isFutile = ({ kind }: Fault): boolean => ofDisks.includes(kind);
   expect(faultsOf(scenarioWith('all'), 0, 100).filter(isFutile)).toEqual([]);
   expect(faultsOf(scenarioWith(['slow-disk']), 0, 10).filter(isFutile)).not.toEqual([]);
+});
+
+describe('the default faults reach file operations', () => {
+  /** Returns the call faults of the first seed that breaks a store whose cells `first` and `second` belong together. */
+  function findBreakingFaults(store: Program<any, any>): CallFault[] {
+    const checks = [always('both or neither', (nodes) => nodes.store.every((node: any) => !node.state.isBroken))];
+    const scenario = defineScenario({ name: 'store', nodes: { store: [2, store] }, checks });
+    for (let seed = 0; seed < 300; seed += 1) {
+      const { violations, plan, affectedCalls } = runSeed(scenario, String(seed));
+      if (violations.length > 0) return affectedCalls.map(({ position }) => plan.faults[position] as CallFault);
+    }
+    return [];
+  }
+
+  /** Ignores a failed write, so only a fault on that very call can break the store. */
+  function writeBoth({ disk }: Node<any>): { isBroken: boolean } {
+    try {
+      disk.cell('first').write(1);
+    } catch (error) {
+      if (!(error instanceof DiskError)) throw error;
+    }
+    disk.cell('second').write(1);
+    return { isBroken: disk.cell('first').read() === undefined };
+  }
+
+  it('that only the first boot makes', () => {
+    const store = program({ start: (node) => (node.clock.wall() === 0 ? writeBoth(node) : { isBroken: false }) });
+    expect(findBreakingFaults(store)).toContainEqual(expect.objectContaining({ call: 'write first', fromBoot: true }));
+  });
+
+  it('that only a timeout leads to', () => {
+    const store = program({
+      start(node: Node<Message>) {
+        node.after('1s', 'tick');
+        return { timeout: 0, isBroken: false, wasUsed: node.disk.cell('second').read() !== undefined };
+      },
+      on: {
+        ask: (_state, _message, from, node) => node.send(from, { type: 'answer' }),
+        answer: (state, _message, _from, node) => node.cancelTimer(state.timeout),
+      },
+      timers: {
+        tick(state, node) {
+          node.send(node.peers, { type: 'ask' });
+          state.timeout = node.after('300ms', 'timeout');
+          node.after('1s', 'tick');
+        },
+        timeout: (state, node) => void Object.assign(state, writeBoth(node)),
+      },
+    });
+    expect(findBreakingFaults(store)).toContainEqual(expect.objectContaining({ call: 'write first' }));
+  });
 });

@@ -1,18 +1,35 @@
 /** Assembles a seed's plan from its settings, its workload, and the faults that `random-faults` picks. */
-import { ContractError, SECOND, type DrawPurpose, type Micros, type Plan, type RandomStreams } from '@barksim/sim-core';
+import {
+  ContractError,
+  MILLISECOND,
+  SECOND,
+  type DrawPurpose,
+  type Micros,
+  type Plan,
+  type RandomStreams,
+} from '@barksim/sim-core';
 import { checkSupport } from '../check-options.ts';
 import { areProcesses, serversOf } from '../checks/kit.ts';
 import { drawsPhase, withPhase } from '../checks/liveness.ts';
 import { drawClientMix } from '../clients/client-mix.ts';
 import type { Definition } from '../definition.ts';
-import { drawRunFaults } from '../random-faults/draw-run-faults.ts';
+import { drawFileFaults, drawRunFaults } from '../random-faults/draw-run-faults.ts';
 import { withSurvivors } from '../random-faults/draw-survivors.ts';
 import type { KnownProtocol } from '../random-faults/steering.ts';
 import { isAllowedInKit, roundScopeOf, survivorOptionsOf } from './round-scope.ts';
-import { moveFaults } from '../simplifications.ts';
+import { lastFaultEndMicros, moveFaults } from '../simplifications.ts';
 import type { FaultTargets } from '../random-faults/fault-targets.ts';
 
 const LATE_CALLS: Micros = 4 * SECOND;
+/** How long faults at the first boot last, if there is no driver to measure the boot. */
+const BOOT_MICROS: Micros = 100 * MILLISECOND;
+/** How long a program that has exited usually stays down. */
+const RESTART_MICROS: Micros = SECOND;
+
+interface DrawnFaults extends Required<Pick<Plan, 'faults' | 'triggers'>>, Pick<Plan, 'rounds'> {
+  readonly atBoot: Plan['faults'];
+  readonly unprofiled: Plan['faults'];
+}
 
 export function drawPlan(definition: Definition, streams: RandomStreams, purpose: DrawPurpose): Plan {
   definition.sample();
@@ -20,10 +37,10 @@ export function drawPlan(definition: Definition, streams: RandomStreams, purpose
   if (drawn.faults.length > 0) checkSupport(definition.faults, definition.clusterFor(drawn), drawn.faults);
   const faults = [...definition.faults.fixed, ...drawn.faults];
   const run = withWork(definition, { ...drawn, faults }, streams, true);
-  const { faults: randomFaults, triggers, rounds } = drawKinds(definition, run, streams, purpose);
+  const { faults: randomFaults, triggers, rounds, atBoot, unprofiled } = drawKinds(definition, run, streams, purpose);
   const hasTriggers = triggers.length + (run.triggers?.length ?? 0) > 0;
-  const withFaults = withDrawn(definition, run, randomFaults);
-  const plan = {
+  const withFaults = withDrawn(definition, run, randomFaults, unprofiled);
+  const afterBoot = {
     ...(definition.driver?.addWorkForFaults(withFaults) ?? withFaults),
     ...(hasTriggers && { triggers: [...(run.triggers ?? []), ...triggers] }),
     ...(rounds && { rounds }),
@@ -31,6 +48,7 @@ export function drawPlan(definition: Definition, streams: RandomStreams, purpose
       drawClientMix(streams.stream('clients'), hasTriggers || rounds !== undefined)),
     ...usualBehavior(definition),
   };
+  const plan = withBootFaults(definition, afterBoot, atBoot);
   const { phase } = definition.checksFor(plan.settings);
   return phase !== undefined && drawsPhase(phase, streams) ? withLiveness(definition, plan, streams) : plan;
 }
@@ -49,16 +67,24 @@ export function withLiveness(definition: Definition, plan: Plan, streams: Random
 
 /**
  * Adds the drawn faults to the plan. If the run has no fixed duration, each `call-fault` stays active for `LATE_CALLS`
- * past the usual end of the faults, because other faults can delay the call that it is meant to hit.
+ * past the usual end of the faults, because other faults can delay the call that it is meant to hit. An `unprofiled`
+ * fault doesn't justify a longer run by itself, since its call may never come.
  */
-function withDrawn(definition: Definition, plan: Plan, drawn: Plan['faults']): Plan {
+function withDrawn(definition: Definition, plan: Plan, drawn: Plan['faults'], unprofiled: Plan['faults']): Plan {
   const { waits, checks } = definition.sample();
   const mayWait = waits && definition.faultOptions.until === undefined && checks.phase === undefined;
   if (!mayWait || !drawn.some(({ kind }) => kind === 'call-fault'))
-    return { ...plan, faults: [...plan.faults, ...drawn] };
+    return { ...plan, faults: [...plan.faults, ...drawn, ...unprofiled] };
   const until = definition.faultsEndOf(plan)! + LATE_CALLS;
-  const waiting = drawn.map((fault) => (fault.kind === 'call-fault' ? { ...fault, until } : fault));
+  const waiting = [...drawn, ...unprofiled].map((fault) => (fault.kind === 'call-fault' ? { ...fault, until } : fault));
   return { ...plan, faults: [...plan.faults, ...waiting], faultsEndMicros: until };
+}
+
+/** Adds faults at the first boot. A driver's setup mustn't see them, so it waits until their nodes have restarted. */
+function withBootFaults({ driver }: Definition, plan: Plan, atBoot: Plan['faults']): Plan {
+  if (atBoot.length === 0) return plan;
+  const delayed = driver?.delayStart(plan, lastFaultEndMicros(atBoot, Infinity) + RESTART_MICROS) ?? plan;
+  return { ...delayed, faults: [...delayed.faults, ...atBoot] };
 }
 
 /**
@@ -72,14 +98,9 @@ function usualBehavior(definition: Definition): Partial<Plan> {
 }
 
 /** Picks the run's random faults from the kinds that `faults.kinds` allows. */
-function drawKinds(
-  definition: Definition,
-  plan: Plan,
-  streams: RandomStreams,
-  purpose: DrawPurpose,
-): Required<Pick<Plan, 'faults' | 'triggers'>> & Pick<Plan, 'rounds'> {
+function drawKinds(definition: Definition, plan: Plan, streams: RandomStreams, purpose: DrawPurpose): DrawnFaults {
   const { faults } = definition;
-  if (!faults.isDrawn) return { faults: [], triggers: [] };
+  if (!faults.isDrawn) return { faults: [], triggers: [], atBoot: [], unprofiled: [] };
   // Faults are drawn relative to the start of the driver's work, and shifted afterward.
   const startMicros = definition.driver?.startMicros ?? 0;
   const { kit } = definition.checksFor(plan.settings);
@@ -106,7 +127,15 @@ function drawKinds(
     ...(rounds && { rounds }),
     triggers: startMicros === 0 ? triggers : triggers.map((trigger) => ({ ...trigger, fromMicros: startMicros })),
   };
-  return withSurvivors(streams, drawn, survivors);
+  const { atBoot, unprofiled } = drawFileFaults(streams, run, startMicros || Math.min(BOOT_MICROS, targets.endMicros));
+  const surviving = (list: Plan['faults']): Plan['faults'] =>
+    withSurvivors(streams, { faults: list }, survivors).faults;
+  return {
+    ...withSurvivors(streams, drawn, survivors),
+    // A custom budget may look at the nodes' states, which don't exist before the boot.
+    atBoot: definition.faultOptions.budget === undefined ? surviving(atBoot) : [],
+    unprofiled: surviving(moveFaults(unprofiled, startMicros)),
+  };
 }
 
 function withWork(definition: Definition, plan: Plan, streams: RandomStreams, hasFaults = false): Plan {

@@ -36,6 +36,9 @@ const MAX_PROCESS_ROUNDS = 30;
 /** Probability that a real server's faults are triggered by its I/O and output rather than by its protocol state. */
 const BLACK_BOX_TRIGGERS_PPM = 250_000;
 
+/** The share of runs with a fault at the first boot, and the share with one on an unprofiled file operation. */
+const FILE_FAULT_PPM = 250_000;
+
 interface RunOptions {
   readonly allowed: FaultPlan;
   readonly targets: FaultTargets;
@@ -83,6 +86,25 @@ export function drawRunFaults(
     );
   }
   return { timed, triggers, rounds };
+}
+
+/**
+ * Draws the faults on file operations that the other strategies can't reach. A fault at the first boot ends at
+ * `bootMicros`, and the other one lasts for the fault period.
+ */
+export function drawFileFaults(
+  streams: RandomStreams,
+  run: RunOptions,
+  bootMicros: Micros,
+): { atBoot: Fault[]; unprofiled: Fault[] } {
+  const random = streams.stream('faults/files');
+  const isAllowed = run.allowed.draws('call-fault') && runMixOf(run.allowed, streams.seed, run.targets).sort !== 'calm';
+  const draw = (faultsOf: (targeter: CallTargeter) => Fault[]): Fault[] =>
+    isAllowed && random.chance(FILE_FAULT_PPM) ? faultsOf(new CallTargeter(runTargetsOf(run))) : [];
+  return {
+    atBoot: draw((targeter) => targeter.drawAtBoot(random, bootMicros)),
+    unprofiled: draw((targeter) => targeter.drawUnprofiled(random)),
+  };
 }
 
 /** A `call-fault` may only stop a node in ways that the scenario allows. */

@@ -10,6 +10,9 @@
  *
  * Other runs consist of power losses that tear file operations. One loss rarely leaves the exact state that a recovery
  * can't handle, so these runs have several.
+ *
+ * Two sorts of file operations are outside that rotation, so any run may get a fault on one: those of the first boot,
+ * and those that the profiling run didn't make at all.
  */
 import {
   canAffect,
@@ -75,16 +78,21 @@ const VARIANTS: readonly Variant[] = [
   { actions: ['kill', 'crash'], isEarly: true },
 ];
 
-/** The ways to disrupt a call that a node makes while it recovers. */
-const RECOVERY_ACTIONS: readonly CallAction[] = ['kill', 'crash', 'crash', 'fail'];
+/** The ways to disrupt a call that is outside the rotation, such as one that a node makes while it recovers. */
+const FILE_ACTIONS: readonly CallAction[] = ['kill', 'crash', 'crash', 'fail', 'cut-write'];
 /** Guesses at how many calls a recovery makes, because the profiling run has none. */
 const RECOVERY_CALL_COUNTS = [4, 8, 16, 64];
+/** Guesses at how many kinds of file operations a run makes that the profiling run didn't. */
+const UNPROFILED_KIND_COUNTS = [1, 4, 8];
 
 /** The ways to disrupt a follow-up call, such as a retry, after a first call has been disrupted. */
 const SECOND_ACTIONS: readonly CallAction[] = ['fail', 'fail', 'fail', 'lose-reply', 'delay', 'crash'];
 
 /** Options for `CallTargeter`. Only the `servers` may be stopped or sent a made-up response. */
-export interface TargetingOptions extends Pick<FaultTargets, 'groups' | 'servers' | 'endMicros' | 'nodeKinds'> {
+export interface TargetingOptions extends Pick<
+  FaultTargets,
+  'groups' | 'servers' | 'ownServers' | 'endMicros' | 'nodeKinds'
+> {
   readonly profile: Pick<ActivityProfile, 'calls' | 'timeouts' | 'work' | 'diskUsers'>;
   /** The actions that the scenario allows for stopping a node. */
   readonly stops: readonly CallAction[];
@@ -227,7 +235,53 @@ export class CallTargeter {
     return [repeated(random, { ...this.#draw(random, target, at), occurrence: 1 })];
   }
 
-  /** Counts the calls from just after `at` until the faults end. Calls made at boot come before any fault. */
+  /** Returns a fault on a file operation of the first boot, or an empty list if there is none to disrupt. */
+  drawAtBoot(random: RandomStream, until: Micros): CallFault[] {
+    const countAtBoot = ({ times }: ProfiledCall): number => times.filter((time) => time <= 0).length;
+    const calls = this.#options.profile.calls.filter((call) => call.medium === 'file' && countAtBoot(call) > 0);
+    return this.#drawOnFile(random, calls, (call) => ({
+      call: call.kind,
+      occurrence: random.int(1, Math.ceil(countAtBoot(call) / this.#callersOf(call).length)),
+      fromBoot: true,
+      until,
+    }));
+  }
+
+  /** Returns a fault on a file operation that the profiling run didn't make, in case this run makes one. */
+  drawUnprofiled(random: RandomStream): CallFault[] {
+    const { groups, nodeKinds, ownServers, profile } = this.#options;
+    const calls = Object.entries(groups).flatMap(([group, [node]]): ProfiledCall[] => {
+      if (node === undefined || !ownServers.includes(node)) return [];
+      const anyWrite = { kind: 'write *', medium: 'file', group, onlyReads: false, times: [], timeouts: [] } as const;
+      if (nodeKinds?.[node]!.reportsCalls === true) return [anyWrite];
+      // A state machine that doesn't even read its disk at boot has nothing to recover.
+      return profile.diskUsers.includes(group) ? [{ ...anyWrite, isAtomic: true }] : [];
+    });
+    return this.#drawOnFile(random, calls, ({ group }) => ({
+      knownFileCalls: profile.calls.flatMap((call) =>
+        call.group === group && call.medium === 'file' ? call.kind : [],
+      ),
+      occurrence: random.int(1, random.pick(UNPROFILED_KIND_COUNTS)),
+      until: this.#options.endMicros,
+    }));
+  }
+
+  /** Picks one of the file operations, one of its callers and an action. `select` says which calls the fault counts. */
+  #drawOnFile(
+    random: RandomStream,
+    calls: readonly ProfiledCall[],
+    select: (call: ProfiledCall) => Partial<CallFault>,
+  ): CallFault[] {
+    const choices = calls.flatMap((call) =>
+      FILE_ACTIONS.filter((action) => this.#isPossible(call, action)).map((action) => ({ call, action })),
+    );
+    if (choices.length === 0) return [];
+    const { call, action } = random.pick(choices);
+    const nodes = [random.pick(this.#callersOf(call))];
+    return [{ kind: 'call-fault', nodes, action, ...this.#drawDuration(random, call, action), at: 0, ...select(call) }];
+  }
+
+  /** Counts the calls from just after `at` until the faults end. That leaves out the first boot and the setup. */
   #countAfter(at: Micros, { times }: ProfiledCall): number {
     return times.filter((time) => time > at && time < this.#options.endMicros).length;
   }
@@ -296,7 +350,7 @@ export class CallTargeter {
   #drawDuringRecovery(random: RandomStream, call: ProfiledCall, stop: CallFault): CallFault[] {
     const { at, until, occurrence = 1 } = stop;
     const nodes = [random.pick(stop.nodes)];
-    const action = random.pick(RECOVERY_ACTIONS.filter((each) => this.#isPossible(call, each)));
+    const action = random.pick(FILE_ACTIONS.filter((each) => this.#isPossible(call, each)));
     const second = { nodes, action, occurrence: random.int(1, random.pick(RECOVERY_CALL_COUNTS)), at, until: until! };
     return [
       { ...stop, nodes, occurrence: Math.ceil(occurrence / stop.nodes.length) },

@@ -5,7 +5,8 @@ import { changePlan, type FailingRun, type Stage, type StageContext } from './fa
 
 /** Shifts the plan earlier, to remove all or half of the idle time that shrinking has left at its start. */
 export function* startEarlier(start: FailingRun, { found, work }: StageContext): Stage {
-  const idleMicros = firstMicrosOf(start.plan, work) - firstMicrosOf(found.plan, work);
+  const afterBoot = found.plan.faults.filter((fault) => !('fromBoot' in fault));
+  const idleMicros = firstMicrosOf(start.plan, work) - firstMicrosOf({ ...found.plan, faults: afterBoot }, work);
   if (!Number.isFinite(idleMicros) || idleMicros <= 0) return start;
   for (const byMicros of [idleMicros, Math.floor(idleMicros / 2)]) {
     const failing = yield changePlan(start, movedEarlier(start.plan, 0, byMicros, work), start.events + 1);

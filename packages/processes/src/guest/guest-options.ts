@@ -22,6 +22,8 @@ export interface NodeSettings {
 
 /** A simulated process's program and the environment it runs in. */
 export interface GuestOptions extends ProjectOptions, NodeSettings {
+  /** How long the node's first boot waits before it looks at `waitFor` and starts the program. Default: 0. */
+  readonly startDelayMicros?: number;
   /** The absolute path of the program's entry file. */
   readonly file: string;
   /** Every node's name, which is also its host name, indexed by node id. */

@@ -1,5 +1,5 @@
 /** Starts a machine's programs: first the sidecars, then the main program. */
-import { SECOND } from '@barksim/sim-core';
+import { MILLISECOND, SECOND } from '@barksim/sim-core';
 import type { GuestOptions } from '../guest/guest-options.ts';
 import type { Guest } from '../guest/guest.ts';
 import type { Machine } from './machine.ts';
@@ -26,12 +26,13 @@ function addSidecar(machine: Machine, options: GuestOptions): Guest {
 }
 
 function start(guest: Guest): void {
-  const { waitFor, watchesTopLevelCalls = false } = guest.options;
+  const { waitFor, startDelayMicros = 0, watchesTopLevelCalls = false } = guest.options;
   const isFirstLife = guest.clock.eventMicros === 0;
   const watchCalls = (): void => {
     if (watchesTopLevelCalls) guest.topLevelCalls.start();
   };
-  guest.enter(() =>
-    waitForServers(guest, isFirstLife ? waitFor : [], () => guest.machine.runProgram(guest, watchCalls)),
-  );
+  const run = (): void =>
+    waitForServers(guest, isFirstLife ? waitFor : [], () => guest.machine.runProgram(guest, watchCalls));
+  const isDelayed = isFirstLife && startDelayMicros > 0;
+  guest.enter(isDelayed ? () => void guest.timers.setTimer(run, startDelayMicros / MILLISECOND, []) : run);
 }

@@ -71,7 +71,12 @@ function optionsOfLife(
   };
   return {
     ...options,
-    guest: { ...options.guest, substitute: module.substitute, waitFor: plan.servers },
+    guest: {
+      ...options.guest,
+      substitute: module.substitute,
+      waitFor: plan.servers,
+      startDelayMicros: plan.startDelayMicros ?? 0,
+    },
     rules: { ...options.rules, isEssential: true, onFailure },
     listen: (guest) => ({
       onAttemptFailed(error) {

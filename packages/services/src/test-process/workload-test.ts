@@ -2,7 +2,7 @@
  * Implements the `setup`, `workload` and `finalCheck` options, which add the test process to the cluster and determine
  * a run's timeline:
  *
- *     servers listen → setup → steps and faults → final check, retried until it passes → end
+ *     faults at first boot, in some runs → servers listen → setup → steps and faults → final check, with retries
  */
 import { moveFaults, type Cluster, type RuleFacts, type Driver } from '@barksim/authoring/internal';
 import { lastFaultEndMicros, type PlacedProgram } from '@barksim/authoring/protocols';
@@ -43,6 +43,7 @@ import { RULE_OF_MODE } from '../serial-runs/judge.ts';
 import type { ScriptedTesterOptions, ScriptOptions } from '../serial-runs/script-player.ts';
 import type { Script } from '../serial-runs/script.ts';
 import { drawSteps, type FaultNeeds, type WorkloadShape } from '../workload/draw-workload.ts';
+import { STEPS } from '../workload/fewer-steps.ts';
 import { TEST_NODE, type Workload } from '../workload/planned-steps.ts';
 import { progressOf, type TesterOptions, type TestProgress } from '../workload/test-contract.ts';
 import { readyOf, type Ready, type ServiceScenario } from '../workload/test-options.ts';
@@ -104,7 +105,7 @@ export class WorkloadTest implements Driver {
     this.#shape = { names: Object.keys(functions.workload ?? {}), maxClients, maxSteps, maxPauseMicros };
     this.#needsOf = needsOf;
     this.#maxValueBytes = findStore(functions)?.maxValueBytes ?? 0;
-    this.simplifications = this.#maxValueBytes > 0 ? [withShortValues] : [];
+    this.simplifications = [withoutStartDelay, ...(this.#maxValueBytes > 0 ? [withShortValues] : [])];
   }
 
   get startMicros(): Micros {
@@ -130,6 +131,11 @@ export class WorkloadTest implements Driver {
     if (findStore(this.#scenario.test!.functions) === undefined) return plan;
     const bursts = planBursts(plan.faults, this.startMicros, plan.faultsEndMicros!);
     return { ...plan, workload: { ...plan.workload!, bursts } };
+  }
+
+  delayStart(plan: Plan, startDelayMicros: Micros): Plan {
+    const moved = movePlan(plan, startDelayMicros);
+    return { ...moved, workload: { ...moved.workload!, startDelayMicros } };
   }
 
   addProfilingWork(idle: Plan, streams: RandomStreams): Plan {
@@ -242,7 +248,8 @@ export class WorkloadTest implements Driver {
       budget: {
         limits: [],
         ...budget,
-        allows: (view, fault: Fault) => sparesTester(view, fault) && budget?.allows?.(view, fault) !== false,
+        allows: (view, fault: Fault) =>
+          sparesTester(view, fault, workload.startDelayMicros) && budget?.allows?.(view, fault) !== false,
       },
       deadlines: deadlines.map((each) =>
         each.gracePeriod === undefined ? each : { ...each, gracePeriod: { ...each.gracePeriod, sinceMicros } },
@@ -327,6 +334,34 @@ function withShortValues(plan: Plan): Plan | undefined {
   return { ...plan, workload };
 }
 
+/** Takes back `delayStart`, once no fault needs the delay. */
+function withoutStartDelay(plan: Plan): Plan | undefined {
+  const { startDelayMicros, ...workload } = plan.workload ?? NO_WORKLOAD;
+  if (startDelayMicros === undefined || findFirstMicros(plan) < startDelayMicros) return undefined;
+  return movePlan({ ...plan, workload }, -startDelayMicros);
+}
+
+function findFirstMicros(plan: Plan): Micros {
+  return Math.min(...plan.faults.map(({ at }) => at), ...STEPS.itemsOf(plan).map(({ atMicros }) => atMicros));
+}
+
+/** Shifts the plan's steps and faults in time. */
+function movePlan(plan: Plan, byMicros: Micros): Plan {
+  const { faults, triggers, rounds, faultsEndMicros = 0 } = plan;
+  const moved = (micros: Micros = 0): Micros => Math.max(0, micros + byMicros);
+  const items = STEPS.itemsOf(plan).map((item) => ({ ...item, atMicros: moved(item.atMicros) }));
+  return {
+    ...plan,
+    ...STEPS.replaceItems(plan, items),
+    faults: moveFaults(faults, byMicros),
+    ...(triggers && { triggers: triggers.map((trigger) => ({ ...trigger, fromMicros: moved(trigger.fromMicros) })) }),
+    ...(rounds && {
+      rounds: { ...rounds, fromMicros: moved(rounds.fromMicros), untilMicros: moved(rounds.untilMicros) },
+    }),
+    faultsEndMicros: moved(faultsEndMicros),
+  };
+}
+
 /** Returns the end of the faults or the start of the last step, whichever is later. */
 function workEndOf({ faultsEndMicros = 0, workload = NO_WORKLOAD }: Plan): Micros {
   return Math.max(faultsEndMicros, workload.steps.at(-1)?.atMicros ?? 0);
@@ -338,8 +373,9 @@ function startingFrom(startMicros: Micros, faults: readonly Fault[]): Fault[] {
 }
 
 /** Whether a fault is allowed. None may occur during the setup, and none may ever stop or slow the test process. */
-function sparesTester(view: WorldView, fault: Fault): boolean {
-  if (progressOf(view)?.readyMicros === undefined) return false;
+function sparesTester(view: WorldView, fault: Fault, startDelayMicros = 0): boolean {
+  const isOverBeforeStart = fault.kind === 'call-fault' && (fault.until ?? Infinity) <= startDelayMicros;
+  if (!isOverBeforeStart && progressOf(view)?.readyMicros === undefined) return false;
   if (!targetsOf(fault).includes(view.nodeCount - 1)) return true;
   return fault.kind === 'call-fault'
     ? !stopsCaller(fault.action)

@@ -14,6 +14,8 @@ export interface Workload {
   readonly ports: Readonly<Record<string, readonly number[]>>;
   /** How long a client waits for a step before moving on. The step itself keeps running. */
   readonly stepLimitMicros: Micros;
+  /** How long the test process waits before it starts, so that faults can hit the first boot but not the setup. */
+  readonly startDelayMicros?: Micros;
   /** The steps, in chronological order. */
   readonly steps: readonly PlannedStep[];
   /** When `httpKeyValue` sends a write to every cluster member: just before planned faults, earliest first. */
@@ -116,6 +118,7 @@ export const PLANNED_STEP = fields(
 export const PLANNED_WORKLOAD = fields(
   { ports: anything, stepLimitMicros: count, steps: listOf(PLANNED_STEP) },
   {
+    startDelayMicros: count,
     bursts: listOf(fields({ atMicros: count })),
     valueBytes: integer(0, MAX_VALUE_BYTES),
     unreachedTimers: listOf(text),

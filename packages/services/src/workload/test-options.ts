@@ -36,7 +36,7 @@ export interface WorkloadOptions<Settings = any> extends TestFunctions<Settings>
  * outside the simulation.
  */
 export interface TestFunctions<Settings = any> {
-  /** Runs once the servers are listening, before any faults start. It must succeed. */
+  /** Runs once the servers are listening, and no fault interrupts it. It must succeed. */
   readonly setup?: (context: TestContext<Settings>) => unknown;
   /**
    * The steps that clients perform, keyed by name. The seed determines which steps run, when, and on which client. It's

@@ -6,6 +6,7 @@ it('a failure file can contain every workload field', () => {
   const step: Required<PlannedStep> = { name: 'pay', number: 1, client: 1, atMicros: 0, seed: 1, request: 1 };
   const workload: Required<Omit<Workload, 'isSelfPaced' | 'isWiped'>> = {
     bursts: [{ atMicros: 1 }],
+    startDelayMicros: 1_000,
     valueBytes: 512,
     ports: {},
     stepLimitMicros: 1,
