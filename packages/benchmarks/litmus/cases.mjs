@@ -131,6 +131,15 @@ const STORE_CASES = [
     twin: { recover: 'intact-records log' },
   },
   {
+    name: 'disk/crash-in-first-boot',
+    mistake: 'writes its first file in place, and can never start if that write is torn',
+    source: ALICE,
+    kinds: PROCESSES,
+    both: { recover: 'only-record current', save: SAFE_REPLACE, recordBytes: 8_192 },
+    buggy: { create: 'overwrite current' },
+    twin: { create: SAFE_REPLACE },
+  },
+  {
     name: 'disk/crash-in-recovery',
     mistake: 'empties its log at boot, and then writes the records back',
     source: 'for background, Chen et al., Using Crash Hoare Logic for Certifying the FSCQ File System, SOSP 2015',

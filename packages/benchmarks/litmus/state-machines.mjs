@@ -1,6 +1,6 @@
 // Runs a store as a state machine, with a client that keeps asking it to save the next version.
 import { always, MILLISECOND, program } from 'barksim';
-import { CORRUPT, recoverVersion, stepsToRepair, stepsToSave } from './stores/file-steps.mjs';
+import { CORRUPT, recoverVersion, stepsToBoot, stepsToSave } from './stores/file-steps.mjs';
 import { findProblem } from './versions.mjs';
 
 const MAX_FILE_BYTES = 1 << 20;
@@ -28,7 +28,7 @@ function storeProgram(store) {
     start(node) {
       const read = (file) => Buffer.from(node.disk.file(file).read(0, MAX_FILE_BYTES)).toString('latin1');
       const version = recoverVersion(store, read);
-      const steps = version === CORRUPT ? [] : [...stepsToRepair(store, version), { action: 'fsync' }];
+      const steps = version === CORRUPT ? [] : [...stepsToBoot(store, version), { action: 'fsync' }];
       const state = { version, steps, isBusy: true };
       resume(state, node);
       return state;

@@ -1,7 +1,8 @@
 // The language in which cases.mjs describes a store. files.c implements it again, for Linux programs.
 //
 //   recover      one of the READERS below and its files. It finds the stored version at boot
-//   repair       steps to run at boot if a version was found. The store then syncs its files
+//   create       steps to run at boot if the store is at version 0. It then syncs its files
+//   repair       the same for later versions
 //   save         steps that save a version, separated by semicolons. The store replies after the last one
 //   saveFirst    replaces `save` for version 1
 //   saveEven     replaces `save` for even versions
@@ -73,8 +74,9 @@ export function recoverVersion(store, read) {
   return READERS[reader](filesOf(store).map(read), store.recordBytes);
 }
 
-export function stepsToRepair({ repair, recordBytes }, version) {
-  return repair !== undefined && version > 0 ? parseSteps(repair, version, recordBytes) : [];
+export function stepsToBoot({ create, repair, recordBytes }, version) {
+  const script = version === 0 ? create : repair;
+  return script === undefined ? [] : parseSteps(script, version, recordBytes);
 }
 
 export function stepsToSave({ save, saveFirst = save, saveEven = save, recordBytes }, version) {

@@ -150,8 +150,9 @@ static int recover(void) {
   prepare(reader.file);
   if (!is(reader.argument, "")) prepare(reader.argument);
   int version = read_version(reader.action, reader.file, reader.argument);
-  if (getenv("repair") != NULL && version > 0) {
-    perform(getenv("repair"), version);
+  const char *script = getenv(version == 0 ? "create" : "repair");
+  if (script != NULL && version != CORRUPT) {
+    perform(script, version);
     sync_file(reader.file, "");
   }
   return version;

@@ -1,7 +1,7 @@
 // A Node.js store that runs file steps. Its environment describes it, and its argument is the kind of node.
 import fs from 'node:fs';
 import { promisify } from 'node:util';
-import { CORRUPT, filesOf, recoverVersion, stepsToRepair, stepsToSave } from './file-steps.mjs';
+import { CORRUPT, filesOf, recoverVersion, stepsToBoot, stepsToSave } from './file-steps.mjs';
 import { serve } from './serve.mjs';
 
 const { O_CREAT, O_DSYNC, O_TRUNC, O_WRONLY } = fs.constants;
@@ -53,7 +53,7 @@ fs.mkdirSync(FOLDER, { recursive: true });
 let version = recoverVersion(store, (file) => (exists(file) ? fs.readFileSync(pathOf(file), 'latin1') : ''));
 for (const file of filesOf(store)) if (!exists(file)) await perform([{ action: 'truncate', file }, ...stepsToSync([])]);
 // An earlier process may have left data that is only in the page cache.
-if (version !== CORRUPT) await perform([...stepsToRepair(store, version), ...stepsToSync(filesOf(store))]);
+if (version !== CORRUPT) await perform([...stepsToBoot(store, version), ...stepsToSync(filesOf(store))]);
 
 serve(async (isPut) => {
   if (isPut && version !== CORRUPT) {
