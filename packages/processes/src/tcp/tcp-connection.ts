@@ -186,12 +186,15 @@ export class TcpConnection {
   // Sending.
 
   setNoDelay(isSet: boolean): void {
+    this.#stack.owner.listener.beforeEffect?.();
     this.#joinsWrites = !isSet;
     this.#sendQueued();
   }
 
   /** Queues bytes for sending. Calls `onAccepted`, possibly synchronously, once they all fit in the send buffer. */
   write(bytes: string, onAccepted: () => void): void {
+    // A fault may stop the process here, and its bytes must not be in the send buffer by then.
+    this.#stack.owner.listener.beforeEffect?.();
     this.#stack.owner.probe.searchForSecrets(bytes);
     this.interceptor?.onWrite(bytes);
     this.#unsent += bytes;

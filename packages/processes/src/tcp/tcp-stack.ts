@@ -45,7 +45,7 @@ export interface TcpOwner {
     readonly hostNames: readonly string[];
     readonly localhost?: ReadonlyMap<number, NodeId> | undefined;
   };
-  readonly listener: { onClosedLocalPort?(port: number): void; readDelayMicros?(): Micros };
+  readonly listener: { beforeEffect?(): void; onClosedLocalPort?(port: number): void; readDelayMicros?(): Micros };
   readonly clock: { readonly eventMicros: Micros };
   readonly jitter: { segmentBytes(): number };
   readonly probe: RuntimeProbe;

@@ -130,6 +130,19 @@ describe('a fault that targets a file operation', () => {
     expect(possible).toContain(output['overwriter']![0]);
   });
 
+  it('kills the process before it can reply', async () => {
+    const saver = `
+      import fs from 'node:fs';
+      import net from 'node:net';
+      net.createServer((socket) => socket.on('data', () => { fs.writeFileSync('state', 'new'); socket.write('ok'); })).listen(80);`;
+    const asker = `
+      import net from 'node:net';
+      setTimeout(() => net.connect(80, 'saver').on('error', () => {}).on('data', (reply) => console.log(String(reply)))
+        .on('close', () => console.log('closed')).write('save'), 100);`;
+    const output = await run({ saver, asker }, { call: 'write state', action: 'kill' });
+    expect(output['asker']).toEqual(['closed']);
+  });
+
   it('knows an open file by its new name after a rename', async () => {
     const renamer = `
       import fs from 'node:fs';
