@@ -51,6 +51,7 @@ const FAULTS = s.object<FaultOptions>({
     ),
   }),
   orderedWrites: s.trueOrFalse,
+  atomicFirstBoot: s.trueOrFalse,
   timeouts: s.listOf(DURATION, "a list, such as ['150ms']"),
   until: s.orFunction(s.orNull(DURATION)),
   budget: s.orFunction(s.anObject('{ limits: [ … ] }')),

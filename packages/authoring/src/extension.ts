@@ -86,8 +86,8 @@ export interface Driver extends DriverNode {
   addWork(plan: Plan, streams: RandomStreams, hasFaults: boolean): Plan;
   /** Adds workload steps whose timing depends on the plan's faults. */
   addWorkForFaults(plan: Plan): Plan;
-  /** Postpones the whole plan, including the driver's setup, to make room for faults at the nodes' first boot. */
-  delayStart(plan: Plan, byMicros: Micros): Plan;
+  /** If the plan has a fault at a node's first boot, postpones everything else until that is over. */
+  delayForBoot(plan: Plan): Plan;
   /** Draws the workload for the profiling run, when there is no profile yet. */
   addProfilingWork(plan: Plan, streams: RandomStreams): Plan;
   plannedEndOf(plan: Plan): Micros;

@@ -23,7 +23,7 @@ export type * from './run/run.ts';
 export type * from './contract/narrator.ts';
 export type * from './trace/call-records.ts';
 export * from './trace/facts.ts';
-export { describeCallFault } from './engine/faults/call-interceptor.ts';
+export { describeCallFault, precedesBoot } from './engine/faults/call-interceptor.ts';
 export { NO_EXCEPTION, runSeed } from './run/run-seed.ts';
 export { NO_RUNAWAY } from './engine/runaway.ts';
 export { callFromEventLoop } from './guards/event-loop.ts';

@@ -2,6 +2,7 @@
 import {
   ContractError,
   MILLISECOND,
+  precedesBoot,
   SECOND,
   type DrawPurpose,
   type Micros,
@@ -17,14 +18,12 @@ import { drawFileFaults, drawRunFaults } from '../random-faults/draw-run-faults.
 import { withSurvivors } from '../random-faults/draw-survivors.ts';
 import type { KnownProtocol } from '../random-faults/steering.ts';
 import { isAllowedInKit, roundScopeOf, survivorOptionsOf } from './round-scope.ts';
-import { lastFaultEndMicros, moveFaults } from '../simplifications.ts';
+import { moveFaults } from '../simplifications.ts';
 import type { FaultTargets } from '../random-faults/fault-targets.ts';
 
 const LATE_CALLS: Micros = 4 * SECOND;
 /** How long faults at the first boot last, if there is no driver to measure the boot. */
 const BOOT_MICROS: Micros = 100 * MILLISECOND;
-/** How long a program that has exited usually stays down. */
-const RESTART_MICROS: Micros = SECOND;
 
 interface DrawnFaults extends Required<Pick<Plan, 'faults' | 'triggers'>>, Pick<Plan, 'rounds'> {
   readonly atBoot: Plan['faults'];
@@ -48,7 +47,7 @@ export function drawPlan(definition: Definition, streams: RandomStreams, purpose
       drawClientMix(streams.stream('clients'), hasTriggers || rounds !== undefined)),
     ...usualBehavior(definition),
   };
-  const plan = withBootFaults(definition, afterBoot, atBoot);
+  const plan = delayForBoot(definition, { ...afterBoot, faults: [...afterBoot.faults, ...atBoot] });
   const { phase } = definition.checksFor(plan.settings);
   return phase !== undefined && drawsPhase(phase, streams) ? withLiveness(definition, plan, streams) : plan;
 }
@@ -57,7 +56,8 @@ export function drawWithoutFaults(definition: Definition, streams: RandomStreams
   definition.sample();
   const { requiresFaults = false, faults, triggers, ...run } = definition.drawRun(streams);
   const plan = { ...run, faults: [...definition.faults.fixed, ...(requiresFaults ? faults : [])], drawsNoFaults: true };
-  return withWork(definition, { ...plan, ...(requiresFaults && triggers && { triggers }) }, streams);
+  const withTriggers = { ...plan, ...(requiresFaults && triggers && { triggers }) };
+  return delayForBoot(definition, withWork(definition, withTriggers, streams));
 }
 
 export function withLiveness(definition: Definition, plan: Plan, streams: RandomStreams): Plan {
@@ -80,11 +80,8 @@ function withDrawn(definition: Definition, plan: Plan, drawn: Plan['faults'], un
   return { ...plan, faults: [...plan.faults, ...waiting], faultsEndMicros: until };
 }
 
-/** Adds faults at the first boot. A driver's setup mustn't see them, so it waits until their nodes have restarted. */
-function withBootFaults({ driver }: Definition, plan: Plan, atBoot: Plan['faults']): Plan {
-  if (atBoot.length === 0) return plan;
-  const delayed = driver?.delayStart(plan, lastFaultEndMicros(atBoot, Infinity) + RESTART_MICROS) ?? plan;
-  return { ...delayed, faults: [...delayed.faults, ...atBoot] };
+function delayForBoot({ driver }: Definition, plan: Plan): Plan {
+  return driver?.delayForBoot(plan) ?? plan;
 }
 
 /**
@@ -132,10 +129,14 @@ function drawKinds(definition: Definition, plan: Plan, streams: RandomStreams, p
     withSurvivors(streams, { faults: list }, survivors).faults;
   return {
     ...withSurvivors(streams, drawn, survivors),
-    // A custom budget may look at the nodes' states, which don't exist before the boot.
-    atBoot: definition.faultOptions.budget === undefined ? surviving(atBoot) : [],
+    atBoot: mayDisruptBoot(definition, plan) ? surviving(atBoot) : [],
     unprofiled: surviving(moveFaults(unprofiled, startMicros)),
   };
+}
+
+function mayDisruptBoot({ faultOptions }: Definition, plan: Plan): boolean {
+  // A custom budget may look at the nodes' states, which don't exist before the boot.
+  return faultOptions.atomicFirstBoot !== true && faultOptions.budget === undefined && !plan.faults.some(precedesBoot);
 }
 
 function withWork(definition: Definition, plan: Plan, streams: RandomStreams, hasFaults = false): Plan {

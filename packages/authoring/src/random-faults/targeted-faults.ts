@@ -23,6 +23,7 @@ import {
   stopsCaller,
   type CallAction,
   type CallFault,
+  type FaultWindow,
   type Micros,
   type NodeId,
   type RandomStream,
@@ -82,6 +83,8 @@ const VARIANTS: readonly Variant[] = [
 const FILE_ACTIONS: readonly CallAction[] = ['kill', 'crash', 'crash', 'fail', 'cut-write'];
 /** Guesses at how many calls a recovery makes, because the profiling run has none. */
 const RECOVERY_CALL_COUNTS = [4, 8, 16, 64];
+/** Guesses at how many calls of one kind a first boot makes. */
+const BOOT_CALL_COUNTS = [2, 8, Infinity];
 /** Guesses at how many kinds of file operations a run makes that the profiling run didn't. */
 const UNPROFILED_KIND_COUNTS = [1, 4, 8];
 
@@ -238,31 +241,41 @@ export class CallTargeter {
   /** Returns a fault on a file operation of the first boot, or an empty list if there is none to disrupt. */
   drawAtBoot(random: RandomStream, until: Micros): CallFault[] {
     const countAtBoot = ({ times }: ProfiledCall): number => times.filter((time) => time <= 0).length;
-    const calls = this.#options.profile.calls.filter((call) => call.medium === 'file' && countAtBoot(call) > 0);
-    return this.#drawOnFile(random, calls, (call) => ({
-      call: call.kind,
-      occurrence: random.int(1, Math.ceil(countAtBoot(call) / this.#callersOf(call).length)),
-      fromBoot: true,
-      until,
-    }));
+    const { profile, stops } = this.#options;
+    const calls = profile.calls.filter((call) => call.medium === 'file' && countAtBoot(call) > 0);
+    // A program may react to a disk error much later, so it's always restarted before the test's setup.
+    const actions = FILE_ACTIONS.filter((action) => stopsCaller(action) || stops.includes('kill'));
+    return this.#drawOnFile(random, calls, actions, (call, action) => {
+      // The count includes the setup's calls, which come too late for this fault, so favor the first ones.
+      const count = Math.min(
+        Math.ceil(countAtBoot(call) / this.#callersOf(call).length),
+        random.pick(BOOT_CALL_COUNTS),
+      );
+      const restart = !stopsCaller(action) && { restartAfterMicros: until };
+      return { call: call.kind, occurrence: random.int(1, count), ...restart, fromBoot: true, at: 0, until };
+    });
   }
 
   /** Returns a fault on a file operation that the profiling run didn't make, in case this run makes one. */
   drawUnprofiled(random: RandomStream): CallFault[] {
-    const { groups, nodeKinds, ownServers, profile } = this.#options;
+    const { groups, nodeKinds, ownServers, profile, endMicros, stopsKnownNodes } = this.#options;
     const calls = Object.entries(groups).flatMap(([group, [node]]): ProfiledCall[] => {
       if (node === undefined || !ownServers.includes(node)) return [];
       const anyWrite = { kind: 'write *', medium: 'file', group, onlyReads: false, times: [], timeouts: [] } as const;
       if (nodeKinds?.[node]!.reportsCalls === true) return [anyWrite];
-      // A state machine that doesn't even read its disk at boot has nothing to recover.
+      // A state machine that never uses its disk has nothing to recover.
       return profile.diskUsers.includes(group) ? [{ ...anyWrite, isAtomic: true }] : [];
     });
-    return this.#drawOnFile(random, calls, ({ group }) => ({
+    // A limit on impaired nodes counts the fault for as long as it waits, so leave most of the run to other faults.
+    const lengthMicros = stopsKnownNodes ? Math.ceil(endMicros / 4) : endMicros;
+    const at = random.int(0, endMicros - lengthMicros);
+    return this.#drawOnFile(random, calls, FILE_ACTIONS, ({ group }) => ({
       knownFileCalls: profile.calls.flatMap((call) =>
         call.group === group && call.medium === 'file' ? call.kind : [],
       ),
       occurrence: random.int(1, random.pick(UNPROFILED_KIND_COUNTS)),
-      until: this.#options.endMicros,
+      at,
+      until: at + lengthMicros,
     }));
   }
 
@@ -270,15 +283,18 @@ export class CallTargeter {
   #drawOnFile(
     random: RandomStream,
     calls: readonly ProfiledCall[],
-    select: (call: ProfiledCall) => Partial<CallFault>,
+    actions: readonly CallAction[],
+    select: (call: ProfiledCall, action: CallAction) => Partial<CallFault> & FaultWindow,
   ): CallFault[] {
     const choices = calls.flatMap((call) =>
-      FILE_ACTIONS.filter((action) => this.#isPossible(call, action)).map((action) => ({ call, action })),
+      actions.filter((action) => this.#isPossible(call, action)).map((action) => ({ call, action })),
     );
     if (choices.length === 0) return [];
     const { call, action } = random.pick(choices);
     const nodes = [random.pick(this.#callersOf(call))];
-    return [{ kind: 'call-fault', nodes, action, ...this.#drawDuration(random, call, action), at: 0, ...select(call) }];
+    return [
+      { kind: 'call-fault', nodes, action, ...this.#drawDuration(random, call, action), ...select(call, action) },
+    ];
   }
 
   /** Counts the calls from just after `at` until the faults end. That leaves out the first boot and the setup. */

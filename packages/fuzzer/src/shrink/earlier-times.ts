@@ -1,11 +1,11 @@
 /** Moves a plan's faults and workload to earlier times. */
-import type { Fault, Micros, Plan, PlannedWork } from '@barksim/sim-core';
+import { precedesBoot, type Fault, type Micros, type Plan, type PlannedWork } from '@barksim/sim-core';
 import { moveFaults } from '../fault-times.ts';
 import { changePlan, type FailingRun, type Stage, type StageContext } from './failing-run.ts';
 
 /** Shifts the plan earlier, to remove all or half of the idle time that shrinking has left at its start. */
 export function* startEarlier(start: FailingRun, { found, work }: StageContext): Stage {
-  const afterBoot = found.plan.faults.filter((fault) => !('fromBoot' in fault));
+  const afterBoot = found.plan.faults.filter((fault) => !precedesBoot(fault));
   const idleMicros = firstMicrosOf(start.plan, work) - firstMicrosOf({ ...found.plan, faults: afterBoot }, work);
   if (!Number.isFinite(idleMicros) || idleMicros <= 0) return start;
   for (const byMicros of [idleMicros, Math.floor(idleMicros / 2)]) {

@@ -3,7 +3,7 @@
  * hides the failure, so we look for a more direct cause instead, such as one fault on the right call, or workload steps
  * that run concurrently (see `less-work.ts`).
  */
-import type { CallFault, Plan } from '@barksim/sim-core';
+import { precedesBoot, type CallFault, type Plan } from '@barksim/sim-core';
 import { standsFor } from '@barksim/sim-core/internal';
 import { changePlan, firstFailing, type FailingRun, type Stage, type StageContext } from './failing-run.ts';
 
@@ -64,6 +64,7 @@ function targetedFaultsFor(plan: Plan, plans: readonly Plan[]): TargetedFault[] 
     if (clusterOf(drawn) !== clusterOf(plan)) continue;
     for (const fault of drawn.faults) {
       if (fault.kind !== 'call-fault' || fault.call === undefined || fault.follows !== undefined) continue;
+      if (precedesBoot(fault)) continue;
       const key = JSON.stringify([fault.nodes, fault.call, fault.action, fault.code, fault.survives]);
       if (fault.at < (earliest.get(key)?.fault.at ?? Infinity)) earliest.set(key, { fault, drawn });
     }

@@ -36,8 +36,8 @@ export class JoinAttempts {
 
   /**
    * Returns whether the server exited because it couldn't join its cluster yet, as opposed to crashing. This can be
-   * true even with `hasListened`, because some programs open their client port before they join. Only call this before
-   * any fault or during the first boot.
+   * true even with `hasListened`, because some programs open their client port before they join. Only call this while
+   * the cluster is starting up.
    */
   excuseExit(code: number, hasListened: boolean): boolean {
     if (code === 0 || isSignalCode(code)) return false;

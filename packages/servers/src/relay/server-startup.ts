@@ -80,7 +80,8 @@ export class ServerStartup {
   checkExit(exit: ServerExit): void {
     const { describe, host, link, protocol } = this.#server;
     const isUndisturbed = host.probe.isUndisturbed();
-    const mayJoin = protocol.retriesJoin === true && (isUndisturbed || (this.#isFirstBoot && !this.isReady));
+    const isStarting = isUndisturbed || host.probe.hasOnlyBootFault() || (this.#isFirstBoot && !this.isReady);
+    const mayJoin = protocol.retriesJoin === true && isStarting;
     if (mayJoin && this.joins.excuseExit(exit.code, this.isReady)) this.#noteFailedJoin(exit);
     else if (!this.isReady && isUndisturbed) throw startFailureOf(describe(), exit, link.refusedCalls);
   }

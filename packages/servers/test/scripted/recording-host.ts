@@ -32,6 +32,7 @@ export function recordingHost(place = placeOf()) {
   let recording: unknown;
   const probe = {
     isUndisturbed: () => node.isUndisturbed,
+    hasOnlyBootFault: () => false,
     programFaults: () => node.faults,
     note: (text: string) => node.notes.push(text),
     noteFact(fact: () => object, describe: (fact: object) => string, isDetail: boolean) {

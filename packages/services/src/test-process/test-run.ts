@@ -172,8 +172,22 @@ export class TestRun {
       (error: unknown) => (problem = this.#describe(error)),
     );
     await waitAtMost(this.#guest, done, SETUP_LIMIT_MICROS);
-    this.#guest.use(({ probe }) => probe.always(problem === undefined, 'setup', 'the setup succeeds', problem ?? ''));
+    if (problem !== undefined && this.#options.isSetupAtRisk) this.#skipWorkload(problem);
+    else
+      this.#guest.use(({ probe }) => probe.always(problem === undefined, 'setup', 'the setup succeeds', problem ?? ''));
     if (problem !== undefined) await new Promise(() => {});
+  }
+
+  /** Ends the test with a warning. Retrying the setup wouldn't prove anything, because it needn't be idempotent. */
+  #skipWorkload(problem: string): void {
+    this.#guest.probe.report({
+      rule: 'steps/succeed',
+      subject: "the setup fails after a fault in a node's first boot",
+      expected: 'the setup succeeds',
+      seen: `${problem}. This is harmless if a caller still had a connection to the failed boot. The steps were skipped`,
+      isWarning: true,
+    });
+    this.#update({ checkingSinceMicros: this.#nowMicros, problem: null });
   }
 
   async #runClient(client: number): Promise<void> {

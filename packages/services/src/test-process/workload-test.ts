@@ -12,6 +12,7 @@ import {
   findFaultDefinition,
   MILLISECOND,
   MINUTE,
+  precedesBoot,
   SECOND,
   stopsCaller,
   targetsOf,
@@ -66,6 +67,8 @@ const QUIET_MICROS: Micros = 4 * SECOND;
 /** How long the final check gets for its first attempt. It's short so that retries don't clutter a failure report. */
 const FIRST_TRY_MICROS: Micros = 200 * MILLISECOND;
 const MIN_STEP_LIMIT_MICROS: Micros = 10 * SECOND;
+/** How long a program that has exited usually stays down. */
+const RESTART_MICROS: Micros = SECOND;
 /** Durations measured in the profiling run are multiplied by this, because other seeds can be slower. */
 const MARGIN = 2;
 
@@ -133,9 +136,18 @@ export class WorkloadTest implements Driver {
     return { ...plan, workload: { ...plan.workload!, bursts } };
   }
 
-  delayStart(plan: Plan, startDelayMicros: Micros): Plan {
+  delayForBoot(plan: Plan): Plan {
+    const fault = plan.faults.find(precedesBoot);
+    if (fault === undefined) return plan;
+    const startDelayMicros = (fault.until ?? 0) + RESTART_MICROS;
+    const cluster = this.#scenario.clusterFor(plan);
+    const ids = fault.nodes.map((node) => (typeof node === 'number' ? node : cluster.roster.names.indexOf(node)));
+    const groups = ids.map((id) => cluster.groupOf(id));
+    const hasCallers = profileOf(this.#scenario).contacts.some(
+      ([from, to]) => from !== TEST_NODE && groups.includes(to),
+    );
     const moved = movePlan(plan, startDelayMicros);
-    return { ...moved, workload: { ...moved.workload!, startDelayMicros } };
+    return { ...moved, workload: { ...moved.workload!, startDelayMicros, ...(hasCallers && { isSetupAtRisk: true }) } };
   }
 
   addProfilingWork(idle: Plan, streams: RandomStreams): Plan {
@@ -334,9 +346,9 @@ function withShortValues(plan: Plan): Plan | undefined {
   return { ...plan, workload };
 }
 
-/** Takes back `delayStart`, once no fault needs the delay. */
+/** Takes back `delayForBoot`, once no fault needs the delay. */
 function withoutStartDelay(plan: Plan): Plan | undefined {
-  const { startDelayMicros, ...workload } = plan.workload ?? NO_WORKLOAD;
+  const { startDelayMicros, isSetupAtRisk: _isAtRisk, ...workload } = plan.workload ?? NO_WORKLOAD;
   if (startDelayMicros === undefined || findFirstMicros(plan) < startDelayMicros) return undefined;
   return movePlan({ ...plan, workload }, -startDelayMicros);
 }
@@ -353,7 +365,7 @@ function movePlan(plan: Plan, byMicros: Micros): Plan {
   return {
     ...plan,
     ...STEPS.replaceItems(plan, items),
-    faults: moveFaults(faults, byMicros),
+    faults: moveAfterBoot(faults, byMicros),
     ...(triggers && { triggers: triggers.map((trigger) => ({ ...trigger, fromMicros: moved(trigger.fromMicros) })) }),
     ...(rounds && {
       rounds: { ...rounds, fromMicros: moved(rounds.fromMicros), untilMicros: moved(rounds.untilMicros) },
@@ -369,7 +381,15 @@ function workEndOf({ faultsEndMicros = 0, workload = NO_WORKLOAD }: Plan): Micro
 
 /** Shifts all faults by the same amount so that none starts before `startMicros`. */
 function startingFrom(startMicros: Micros, faults: readonly Fault[]): Fault[] {
-  return moveFaults(faults, Math.max(0, ...faults.map(({ at }) => startMicros - at)));
+  return moveAfterBoot(
+    faults,
+    Math.max(0, ...faults.map((fault) => (precedesBoot(fault) ? 0 : startMicros - fault.at))),
+  );
+}
+
+/** Shifts faults in time, except for one at a node's first boot. */
+function moveAfterBoot(faults: readonly Fault[], byMicros: Micros): Fault[] {
+  return faults.flatMap((fault) => (precedesBoot(fault) ? fault : moveFaults([fault], byMicros)));
 }
 
 /** Whether a fault is allowed. None may occur during the setup, and none may ever stop or slow the test process. */

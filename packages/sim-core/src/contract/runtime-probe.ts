@@ -91,6 +91,8 @@ export interface RuntimeProbe extends Probe {
   lastStateOf(node: NodeId): unknown;
   /** Returns true until a fault starts or a program fails. Always false if `plan.interventions` isn't empty. */
   isUndisturbed(): boolean;
+  /** Whether the only fault so far is one at a node's first boot, so that the cluster is still starting up. */
+  hasOnlyBootFault(): boolean;
   /**
    * Marks the program's next exit as normal, as when a server quits because its peers aren't up yet. `isUndisturbed`
    * then stays true.

@@ -126,7 +126,7 @@ export interface Observer {
   afterAbort?(node: NodeId): void;
   /** Runs when a message enters the network, even if it is then lost. */
   onSend?(from: NodeId, to: NodeId, message: any): void;
-  /** Runs each time a node boots. */
+  /** Runs each time a node boots. At the start of a run, the others may not have booted yet, and have no state. */
   onBoot?(node: NodeId): void;
   /** Runs at the end of the run, unless there was a violation. */
   atTheEnd?(): void;

@@ -173,8 +173,9 @@ export class CallInterceptor {
     const { call: kind = call.kind, follows, knownFileCalls } = this.#faultAt(position);
     if (!standsFor(kind, call.kind)) return false;
     const isNew = made.get(call.kind) === 1;
-    if (knownFileCalls !== undefined)
-      return isNew && call.medium === 'file' && !knownFileCalls.some((known) => standsFor(known, call.kind));
+    const isKnown = (known: string): boolean => standsFor(known, call.kind);
+    if (knownFileCalls !== undefined && (!isNew || call.medium !== 'file' || knownFileCalls.some(isKnown)))
+      return false;
     if (follows === undefined) return true;
     const isAfter = this.#targets.some((target) => target.position === position - 1 && target.affected > 0);
     return isAfter && (follows === 'any-call' || isNew);
@@ -318,10 +319,9 @@ export class CallInterceptor {
   }
 }
 
-/** Returns the nodes whose first boot waits for this fault to start. */
-export function listAwaitingBoot(fault: AnyFault): readonly NodeId[] {
-  const { at, nodes, fromBoot } = fault as CallFault;
-  return fromBoot === true && at === 0 ? (nodes as readonly NodeId[]) : [];
+/** Whether the first boot of the fault's nodes waits for it to start. */
+export function precedesBoot(fault: AnyFault): fault is CallFault & { readonly fromBoot: true } {
+  return fault.at === 0 && (fault as CallFault).fromBoot === true;
 }
 
 function lossOf(fault: CallFault): WithLoss {
@@ -407,13 +407,14 @@ export interface CallFault extends FaultWindow, WithSurvivors {
    */
   readonly follows?: 'any-call' | 'new-call';
   /**
-   * Restricts the fault to file operations of other kinds than these, and to the first one of each kind. That's how
-   * random faults reach the operations that a fault-free run doesn't make.
+   * Counts only the first file operation of each kind that isn't listed here. That's how random faults reach the
+   * operations that a fault-free run doesn't make.
    */
   readonly knownFileCalls?: readonly string[];
   /**
    * With `at: 0`, makes the nodes' first boot wait for the fault, so that it can hit the calls that they make there.
-   * A node that it stops in its first `start` boots again at once. Only one fault can have this. Default: false.
+   * A node that it stops in its first `start` boots again at once. Needs `until`, and only one fault can have it.
+   * Default: false.
    */
   readonly fromBoot?: boolean;
 }

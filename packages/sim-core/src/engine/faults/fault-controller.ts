@@ -15,7 +15,7 @@ import { settleClock } from '../node/node-clock.ts';
 import { endOutage } from '../node/node-life.ts';
 import type { SimNode } from '../node/sim-node.ts';
 import type { World } from '../world.ts';
-import { CallInterceptor, listAwaitingBoot } from './call-interceptor.ts';
+import { CallInterceptor, precedesBoot } from './call-interceptor.ts';
 import { checkFaults, checkNode } from './check-fault.ts';
 import { isWithinBudget, type FaultBudget } from './fault-budget.ts';
 import type { FaultEffect, FaultEffects } from './fault-effect.ts';
@@ -75,7 +75,7 @@ export class FaultController {
     this.faults = [...faults];
     this.#plannedCount = faults.length;
     checkFaults(faults, 'plan.faults', kinds, { nodeCount: world.nodes.length, roles: Object.keys(roles) });
-    if (faults.filter((fault) => listAwaitingBoot(fault).length > 0).length > 1)
+    if (faults.filter(precedesBoot).length > 1)
       throw new ContractError('several faults in the plan have `fromBoot`: expected at most one');
     for (const [position, fault] of faults.entries()) {
       const problem = this.#effectOf(fault).problem?.(fault, world);
@@ -100,7 +100,7 @@ export class FaultController {
   scheduleAll(): void {
     // No other event may see a node that has never booted.
     for (const [position, fault] of this.faults.entries())
-      this.#schedule(fault.at, FAULT, position, fault, listAwaitingBoot(fault).length > 0 ? 0 : undefined);
+      this.#schedule(fault.at, FAULT, position, fault, precedesBoot(fault) ? 0 : undefined);
   }
 
   /**
@@ -142,10 +142,15 @@ export class FaultController {
     return !isWithinBudget(this.#budget, this.#startedFaults(), { fault, effect }, this.#world.view);
   }
 
+  /** Whether the node's first boot waits for a fault with `fromBoot`. */
+  delaysBoot({ id, name }: SimNode): boolean {
+    return this.faults.find(precedesBoot)?.nodes.some((target) => target === id || target === name) ?? false;
+  }
+
   fire(position: number): void {
-    const awaitingBoot = listAwaitingBoot(this.faults[position]!);
     this.#start(position);
-    for (const id of awaitingBoot) endOutage(this.#world.nodes[id]!, this.#world);
+    if (!precedesBoot(this.faults[position]!)) return;
+    for (const node of this.#world.nodes) if (this.delaysBoot(node)) endOutage(node, this.#world);
   }
 
   #start(position: number): void {

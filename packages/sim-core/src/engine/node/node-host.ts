@@ -21,6 +21,7 @@ import type { ActivityTrace } from '../../trace/call-records.ts';
 import type { TraceFact } from '../../trace/facts.ts';
 import type { Variables } from '../../trace/secrets.ts';
 import { InvalidValueError } from '../../validation/contract-error.ts';
+import { precedesBoot } from '../faults/call-interceptor.ts';
 import type { World } from '../world.ts';
 import { NOTIFICATION } from './awaiting-sync-queue.ts';
 import { ExitSignal } from '../handlers/exit-signal.ts';
@@ -263,6 +264,11 @@ class HostProbe implements RuntimeProbe {
 
   lastStateOf(node: NodeId): unknown {
     return this.#world.nodes[node]!.state;
+  }
+
+  hasOnlyBootFault(): boolean {
+    const { fired, faults } = this.#world.faults;
+    return fired.length === 1 && precedesBoot(faults[fired[0]!]!);
   }
 
   isUndisturbed(): boolean {

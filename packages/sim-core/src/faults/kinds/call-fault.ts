@@ -57,12 +57,15 @@ export const callFault: FaultDefinition<CallFault> = {
       default: null,
       description: 'only count the first file operation of each kind, except for these kinds',
     },
-    { name: 'fromBoot', type: 'flag', default: false, description: "the first boot's calls count too" },
+    { name: 'fromBoot', type: 'flag', default: false, description: 'starts before the first boot' },
     SURVIVES_FIELD,
   ],
-  problem({ action, nodes, callees, survives, fromBoot }) {
-    if (fromBoot === true && nodes.some((node) => typeof node !== 'number'))
-      return 'nodes has a role, but no node plays one before it boots: name the nodes, or remove `fromBoot`';
+  problem({ action, nodes, callees, survives, fromBoot, until }, world) {
+    const role = nodes.find((node) => typeof node === 'string' && !world.nodes.some(({ name }) => name === node));
+    if (fromBoot === true && role !== undefined)
+      return `nodes includes '${role}', but no node has a role before it boots: name a node, or remove \`fromBoot\``;
+    if (fromBoot === true && until === undefined)
+      return 'until is missing, which `fromBoot` requires: set it to a time by which the boot is over';
     if (action === 'crash-callee' && callees === undefined)
       return 'action is `crash-callee`, which requires `callees`: list the nodes that may lose power after replying';
     if (survives !== undefined && action !== 'crash' && action !== 'crash-callee')
