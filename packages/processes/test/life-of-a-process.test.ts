@@ -1,9 +1,7 @@
 /** How time, timers, errors and exiting behave in a simulated process. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
-import { callFromEventLoop, runSeed, SECOND, STREAM_PIECES, Timeline } from '@barksim/sim-core';
-import type { Data } from '../src/tcp/segment.ts';
-import { TcpConnection } from '../src/tcp/tcp-connection.ts';
+import { callFromEventLoop, runSeed, SECOND, Timeline } from '@barksim/sim-core';
 import { runPrograms, scenarioOf } from './support/run-programs.ts';
 
 async function outputOf(program: string): Promise<readonly string[]> {
@@ -193,15 +191,4 @@ it('shows the original line numbers in stack traces', async () => {
     `console.log(/:(\\d+):\\d+/.exec(new Error(os.EOL).stack!)![1]);`,
   ].join('\n');
   expect((await runPrograms({ program })).output['program']).toEqual(['5']);
-});
-
-it('sends the rest of the send buffer in one piece at exit, so that a credential in it can be masked', () => {
-  const stack = { owner: { nodeId: 0, jitter: { segmentBytes: () => 4 }, probe: { searchForSecrets() {} } } };
-  const connection = new TcpConnection(stack as never, { peer: 1, side: 'server' } as never);
-  connection.write('hunter2', () => {});
-  connection.isOpen = true;
-  expect(connection.abandon().map((segment) => [(segment as Data).bytes, STREAM_PIECES.get(segment)])).toEqual([
-    ['hunter2', { before: '', after: '' }],
-    ['', undefined],
-  ]);
 });

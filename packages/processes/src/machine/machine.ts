@@ -16,6 +16,7 @@ import { ProcessEnded } from '../guest/process-ended.ts';
 import { ModuleLoader } from '../loader/module-loader.ts';
 import { BuiltinModules } from '../modules/builtin-modules.ts';
 import { createGlobals } from '../modules/own-globals.ts';
+import { orphanConnections, passToOrphan } from '../tcp/orphans.ts';
 import type { Port, Segment } from '../tcp/segment.ts';
 import type { Datagram } from '../udp/udp-stack.ts';
 
@@ -38,6 +39,7 @@ export class Machine implements GuestMachine {
   stopMicros: Micros | undefined = undefined;
   /** A simulated crash or disk error. It is rethrown after the event, since the program might catch the original. */
   #hostError: unknown = undefined;
+  #isDisposed = false;
   #childCount = 0;
   /** The number of connections that each shared port has accepted. */
   readonly #turns = new Map<Port, number>();
@@ -101,12 +103,13 @@ export class Machine implements GuestMachine {
       this.tasks.cancelAll(guest);
       // Other processes must not act on this process's final output until its blocking fsync has completed.
       if (guest.syncs.isBlocked) this.main.syncs.blockUntilDurable();
-      guest.tcp.closeAll(this.host);
+      orphanConnections(guest.tcp, this.host);
       for (const callback of guest.onEnd) callback();
     }
   }
 
   receive(from: NodeId, message: Segment | Datagram): void {
+    if (message.type !== 'udp' && passToOrphan(message, from, this.host)) return;
     this.main.countTransfer(message);
     if (message.type === 'data' || (message.type === 'udp' && this.main.udp.isBound(message.port)))
       this.main.listener.onReceive?.(from);
@@ -160,10 +163,12 @@ export class Machine implements GuestMachine {
 
   /** Closes all connections, as the operating system does when processes exit. */
   closeAll(host: Host): void {
-    for (const { tcp } of this.guests) tcp.closeAll(host);
+    // After a power loss, a program that exits while it starts leaves this machine as its node's state.
+    if (!this.#isDisposed) for (const { tcp } of this.guests) orphanConnections(tcp, host);
   }
 
   dispose(): void {
+    this.#isDisposed = true;
     // Mark all guests as dead first, so that none of them reacts to another one exiting.
     for (const guest of this.guests) guest.exitCode ??= KILLED;
     for (const guest of this.guests) guest.dispose();

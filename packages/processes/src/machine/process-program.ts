@@ -8,6 +8,7 @@ import type { TaskTimer } from '../guest/ipc/tasks.ts';
 import type { ProcessTimer } from '../guest/process-timer.ts';
 import { findShownChanges } from '../isolation/own-changes.ts';
 import { processRealm } from '../realm/realm.ts';
+import { passToOrphan } from '../tcp/orphans.ts';
 import { replyWithoutConnection, SEGMENT_TYPES, type Segment } from '../tcp/segment.ts';
 import type { Datagram } from '../udp/udp-stack.ts';
 import { createInspector } from './inspector.ts';
@@ -40,7 +41,8 @@ export const NODE_PROCESS: NodeKind<ProcessState> = {
   inspector: createInspector(findMachine),
   onProcessEnd: (state, host) => machines.get(state)?.closeAll(host),
   onMessageAfterEnd(message, from, host) {
-    const reply = message.type === 'udp' ? undefined : replyWithoutConnection(message as Segment);
+    if (message.type === 'udp' || passToOrphan(message as Segment, from, host)) return;
+    const reply = replyWithoutConnection(message as Segment);
     if (reply !== undefined) host.send(from, reply);
   },
   onMessageDuringPause(state, message, from, host) {

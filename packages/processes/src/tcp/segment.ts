@@ -50,8 +50,7 @@ export type Segment = Syn | Reset | Ack | Data;
 
 /**
  * Returns the reset to send for a segment on an unknown connection, if any. A plain acknowledgement gets none, because
- * a kernel keeps the connection of a process that has exited until the peer has its last bytes. After a reboot, that
- * amounts to a lost reset.
+ * a real kernel remembers a closed connection for a while. After a reboot, that amounts to a lost reset.
  */
 export function replyWithoutConnection(segment: Segment): Reset | undefined {
   const { type, connection, to } = segment;

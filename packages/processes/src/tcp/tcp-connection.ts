@@ -12,9 +12,8 @@
  * - The handshake's final ACK, and the listen backlog. A process accepts on the first `syn`. Its code takes no virtual
  *   time, so a backlog could never fill up.
  * - TIME_WAIT. Connections have random ids, so stale segments can't reach a new connection. Ports never run out.
- * - A kernel that runs independently of the process. The process owns the TCP state, which keeps the model small. A
- *   paused process responds to keepalive probes but doesn't acknowledge data, and after a process exits, its send
- *   buffer is sent once more, but never again.
+ * - A kernel that runs independently of the process. The process owns the TCP state until it ends (see `orphans.ts`),
+ *   which keeps the model small. A paused process responds to keepalive probes, but doesn't acknowledge data.
  *
  * Sequence numbers count segments instead of bytes, which is easier to read in traces.
  */
@@ -35,13 +34,13 @@ const MAX_LINE_BYTES = 16 * 1_024;
 const MAX_NAME_BYTES = 66;
 /** Maximum number of unacknowledged segments. */
 const WINDOW = 64;
-/** The segments that can follow a full window when a process exits: the rest of its data, and its `fin`. */
-const FINAL_SEGMENTS = 2;
 const FIRST_TIMEOUT: Micros = 200 * MILLISECOND;
 /** The upper limit for the retransmission timeout, which is `TCP_RTO_MAX` in Linux. */
 const LAST_TIMEOUT: Micros = 120 * SECOND;
 /** Number of retransmissions before the connection fails, after 924.6 s. This is Linux's `tcp_retries2`. */
 const MAX_RETRIES = 15;
+/** The same limit after the process has ended, which is reached after 102.2 s. This is Linux's `tcp_orphan_retries`. */
+const MAX_ORPHAN_RETRIES = 8;
 /** Number of times a `syn` is retried, with exponential backoff starting at one second. */
 const MAX_CONNECT_RETRIES = 6;
 const ACK_DELAY: Micros = 20 * MILLISECOND;
@@ -113,6 +112,8 @@ export class TcpConnection {
   readonly #timers = new Map<ConnectionTimer, TimerId>();
   readonly #keepAlive = new KeepAlive();
   #connectRetries = 0;
+  /** Whether the connection's process has ended. */
+  #isOrphan = false;
 
   // Sending.
   /** Whether small segments wait for the acknowledgement of earlier ones (Nagle's algorithm, RFC 896). */
@@ -316,14 +317,11 @@ export class TcpConnection {
   }
 
   #resend(segment: Data | undefined): void {
-    if (segment !== undefined) this.#send(this.#copyOf(segment));
-  }
-
-  #copyOf(segment: Data): Data {
+    if (segment === undefined) return;
     const copy = { ...segment, ack: this.#expected };
     const piece = STREAM_PIECES.get(segment);
     if (piece !== undefined) STREAM_PIECES.set(copy, piece);
-    return copy;
+    this.#send(copy);
   }
 
   // Receiving.
@@ -397,7 +395,7 @@ export class TcpConnection {
       return;
     }
     const isInOrder = segment.sequence === this.#expected;
-    if (segment.sequence >= this.#expected && segment.sequence < this.#expected + WINDOW + FINAL_SEGMENTS)
+    if (segment.sequence >= this.#expected && segment.sequence < this.#expected + WINDOW)
       this.#received.set(segment.sequence, segment);
     if (this.#postponesReading()) return;
     this.#deliver();
@@ -517,7 +515,7 @@ export class TcpConnection {
 
   #onRetransmitTimeout(): void {
     this.#retries += 1;
-    if (this.#retries > MAX_RETRIES) {
+    if (this.#retries > (this.#isOrphan ? MAX_ORPHAN_RETRIES : MAX_RETRIES)) {
       this.interceptor?.onGivenUp();
       this.#fail('ETIMEDOUT');
       return;
@@ -534,7 +532,7 @@ export class TcpConnection {
 
   #startTimer(purpose: ConnectionTimer, delay: Micros): void {
     const timer: TcpTimer = { type: 'tcp', connection: this.key, purpose };
-    const id = this.#stack.owner.use((host) => host.after(delay, timer));
+    const id = this.#stack.owner.use((timers) => timers.after(delay, timer));
     this.#timers.set(purpose, id);
   }
 
@@ -542,7 +540,7 @@ export class TcpConnection {
     const timer = this.#timers.get(purpose);
     if (timer === undefined) return;
     this.#timers.delete(purpose);
-    this.#stack.owner.use((host) => host.cancelTimer(timer));
+    this.#stack.owner.use((timers) => timers.cancelTimer(timer));
   }
 
   // Closing.
@@ -571,26 +569,18 @@ export class TcpConnection {
     this.#forget();
   }
 
-  /** Closes the connection after its process exits. Returns the final segments, which are never retransmitted. */
-  abandon(): Segment[] {
-    this.isClosed = true;
-    if (this.middlebox?.passes(this.#stack.nowMicros) === false) return [];
-    if (this.#hasUnreadData || !this.isOpen) return [this.#resetSegment];
-    // Any of these may have been lost, and this is their last chance.
-    const resent = this.#inFlight.map((segment) => this.#copyOf(segment));
-    if (this.#hasSentEnd) return resent;
-    const segments: Segment[] = [];
-    const add = (type: 'data' | 'fin', bytes: string): Data => {
-      const sequence = this.#nextSequence + segments.length;
-      const segment = { type, ...this.#address, sequence, ack: this.#expected, bytes };
-      segments.push(segment);
-      return segment;
-    };
+  /** Closes the connection because its process has ended, and leaves the rest to the kernel's stack. */
+  orphan(kernel: TcpStack): void {
     if (this.events !== undefined) this.#dropPendingWrites();
-    // Nobody is left to wait for the window, so the rest of the send buffer leaves as one segment.
-    if (this.#unsent !== '') this.#notePiece(add('data', this.#unsent));
-    add('fin', '');
-    return [...resent, ...segments];
+    this.#isOrphan = true;
+    this.interceptor = undefined;
+    this.#allowedBytes = Infinity;
+    // The process's timers have ended with it.
+    this.#timers.clear();
+    this.moveTo(kernel);
+    if (this.#isBreaking) return this.reset();
+    if (this.#inFlight.length > 0) this.#startTimer('retransmit', this.#timeoutMicros);
+    this.close();
   }
 
   /** Resets both ends, as if a device between them had dropped the connection. */
@@ -607,7 +597,7 @@ export class TcpConnection {
 
   #forgetIfDone(): void {
     const hasSentAll = this.#hasSentEnd && this.#inFlight.length === 0;
-    if (hasSentAll && this.#hasPeerEnded && !this.isClosed) this.#forget();
+    if (hasSentAll && (this.#hasPeerEnded || this.#isOrphan) && !this.isClosed) this.#forget();
   }
 
   #forget(): void {

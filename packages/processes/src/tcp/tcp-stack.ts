@@ -1,11 +1,11 @@
 /** A process's TCP stack: its connections and listening ports. */
 import {
   IDLE_LIMITS,
-  type Host,
   type IdleConnections,
   type Micros,
   type NodeId,
   type RuntimeProbe,
+  type TimerId,
   type Typed,
 } from '@barksim/sim-core';
 import { otherSide, replyWithoutConnection, type Port, type Segment, type Side, type Syn } from './segment.ts';
@@ -22,6 +22,11 @@ export interface TcpTimer extends Typed {
   readonly type: 'tcp';
   readonly connection: string;
   readonly purpose: ConnectionTimer;
+}
+
+export interface TcpTimers {
+  after(delay: Micros, timer: TcpTimer): TimerId;
+  cancelTimer(id: TimerId): void;
 }
 
 interface Listener {
@@ -53,7 +58,7 @@ export interface TcpOwner {
   readonly sendBufferBytes: number;
   randomUint32(): number;
   send(to: NodeId, segment: Segment): void;
-  use<Result>(call: (host: Host) => Result): Result;
+  use<Result>(call: (timers: TcpTimers) => Result): Result;
   enter(body: () => void): void;
   note(text: () => string): void;
 }
@@ -185,14 +190,6 @@ export class TcpStack {
 
   onTimer({ connection, purpose }: TcpTimer): void {
     this.#connections.get(connection)?.onTimer(purpose);
-  }
-
-  /** Closes all connections, as the operating system does when a process exits. */
-  closeAll(host: Host): void {
-    for (const connection of this.#connections.values()) {
-      for (const segment of connection.abandon()) host.send(connection.endpoints.peer, segment);
-    }
-    this.#connections.clear();
   }
 
   breakNextTransfer(how: 'close' | 'reset'): void {

@@ -48,6 +48,33 @@ it.each([
   expect(output['client']).toEqual([String(received)]);
 });
 
+it.each<[string, number, Fault[], string[]]>([
+  ['delivers them when it heals', 3, [], ['100000']],
+  ['delivers them although it has restarted', 3, [{ kind: 'kill', nodes: [0], at: 1e6, until: 1.1e6 }], ['100000']],
+  ['loses them with the power', 3, [{ kind: 'crash', nodes: [0], at: 2 * SECOND, until: 2.1 * SECOND }], []],
+  ['gives up after 100 seconds', 110, [], []],
+])('a process that ends with unsent bytes during a partition %s', async (_claim, seconds, others, expected) => {
+  const partition: Fault = { kind: 'partition', groups: [[0], [1]], at: SECOND / 2, until: seconds * SECOND };
+  const { output } = await runPrograms(
+    {
+      server: `
+        import net from 'node:net';
+        net.createServer((socket) => {
+          setTimeout(() => socket.end('x'.repeat(100_000)), 700);
+          setTimeout(() => process.exit(0), 1_500);
+        }).listen(7);
+      `,
+      client: `
+        import net from 'node:net';
+        import { text } from 'node:stream/consumers';
+        console.log((await text(net.connect(7, 'server'))).length);
+      `,
+    },
+    { faults: [partition, ...others], durationMicros: 300 * SECOND, strict: true },
+  );
+  expect(output['client']).toEqual(expected);
+});
+
 it.each<Fault>([
   { kind: 'duplication', ppm: 1_000_000, afterMicros: 2 * SECOND, at: 0, until: SECOND },
   { kind: 'duplication', ppm: 1_000_000, spreadMicros: 5 * SECOND, at: 0, until: SECOND },

@@ -24,6 +24,7 @@ import { writeFiles } from '../write-files.ts';
 type Faults = NonNullable<ScenarioOptions<any, any>['faults']>;
 
 const SOURCE = new URL('register.py', import.meta.url);
+const PARTITION: Fault = { kind: 'partition', groups: [[0], [1]], at: SECOND / 2, until: 3 * SECOND };
 
 beforeEach(needPython);
 
@@ -94,12 +95,13 @@ it('delivers a reply after a half-close, and fails writes to a peer that is gone
   expect(atMicros).toBeGreaterThan(4 * SECOND);
 });
 
-it.each([
+it.each<[string, string, string, number, Fault[]?]>([
   ['accepts part of a write, and then nothing, until the peer has caught up', 'fills', 'resume', 35_000],
   ['blocks a writer until the peer reads, and is delivered after the exit', 'blocks', 'resume', 1_000_000],
+  ['is delivered after an exit during a partition', 'waits', 'resume', 100_000, [PARTITION]],
   ['wakes a blocked writer when the peer goes away', 'fails', 'destroy', 0],
   ['wakes a blocked writer whose peer had already closed', 'fails-late', 'destroy', 0],
-])('a full send buffer %s', async (_claim, mode, action, bytes) => {
+])('a send buffer %s', async (_claim, mode, action, bytes, faults = []) => {
   const client = `
     import net from 'node:net';
     let count = 0;
@@ -113,7 +115,7 @@ it.each([
       server: linuxServer({ ...pythonProgram(new URL('send-buffer.py', import.meta.url), mode), port: 7000 }),
       client: nodeProcess(path.join(writeFiles({ 'client.mjs': client }), 'client.mjs')),
     },
-    faults: [],
+    faults,
     duration: '10s',
     checks: [eventually('the server exits', ({ server }) => !server.isUp)],
   });

@@ -19,6 +19,10 @@ elif sys.argv[1] == 'blocks':
     start = time.monotonic()
     connection.sendall(bytes(1_000_000))
     assert time.monotonic() - start > 1
+elif sys.argv[1] == 'waits':
+    time.sleep(1)
+    connection.sendall(bytes(100_000))
+    connection.close()
 else:
     if sys.argv[1] == 'fails-late':
         assert connection.recv(1) == b''

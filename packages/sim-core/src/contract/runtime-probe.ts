@@ -4,7 +4,7 @@ import type { ExternalFiles, ExternalDiskFaults } from '../disk/external-files.t
 import type { PageCache } from '../disk/page-cache.ts';
 import type { AddedCounts } from '../values/extension-types.ts';
 import type { AnyFault } from '../values/fault-data.ts';
-import type { NodeId } from '../values/ids.ts';
+import type { NodeId, TimerId } from '../values/ids.ts';
 import type { Probe } from './node-contract.ts';
 import type { RuleFinding } from '../properties/findings.ts';
 import type { ServerRecording } from './server-recordings.ts';
@@ -30,12 +30,22 @@ export interface Shortcuts {
   need(shortcut: Shortcut): void;
 }
 
+/** A node's operating system. Its memory and timers ignore pauses and outlive the program, but not a power loss. */
+export interface Kernel {
+  /** Whatever the node's runtime keeps here. Initially undefined. */
+  memory: unknown;
+  /** Calls back after `delay` on the node's clock. The callback may send messages, but must not run the program. */
+  after(delay: Micros, callBack: () => void): TimerId;
+  cancelTimer(id: TimerId): void;
+}
+
 /**
  * The simulator's full `host.probe` object. Code that hosts the user's program, such as the Node.js runtime, uses the
  * extra methods to report what that program does.
  */
 export interface RuntimeProbe extends Probe {
   readonly shortcuts: Shortcuts;
+  readonly kernel: Kernel;
   /**
    * Like `Probe.always`. `about` lists the requests, sessions and so on that the `seen` message mentions, so that
    * reports needn't parse the message.

@@ -25,3 +25,5 @@ export const STEP = 11;
 export const LIVENESS = 12;
 /** The random streams restart from a new seed. Not counted as an event. */
 export const RESEED = 13;
+/** A `Kernel` timer fires. No program runs, so it is not counted as an event. */
+export const KERNEL = 14;

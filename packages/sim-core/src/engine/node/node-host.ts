@@ -14,7 +14,7 @@ import { readAlways } from '../../properties/check-result.ts';
 import type { RuleFinding } from '../../properties/findings.ts';
 import { addCounts, increase } from '../../properties/tested.ts';
 import type { RandomStream } from '../../random/stream.ts';
-import type { NewConnections, RuntimeProbe, Shortcuts } from '../../contract/runtime-probe.ts';
+import type { Kernel, NewConnections, RuntimeProbe, Shortcuts } from '../../contract/runtime-probe.ts';
 import type { ServerRecording } from '../../contract/server-recordings.ts';
 import type { Micros } from '../../values/time.ts';
 import type { ActivityTrace } from '../../trace/call-records.ts';
@@ -193,6 +193,10 @@ class HostProbe implements RuntimeProbe {
 
   get shortcuts(): Shortcuts {
     return this.#world.shortcuts;
+  }
+
+  get kernel(): Kernel {
+    return this.#node.kernel;
   }
 
   always(condition: boolean, name: string, expected: string, seen: string, about?: readonly TraceFact[]): void {

@@ -45,7 +45,7 @@ export function losePower(node: SimNode, { survives = 'nothing' }: WithSurvivors
   const writes = contents === undefined ? [] : findLostWrites(contents, node.disk.save());
   const listExternal = node.disk.external?.losePower(survives);
   if (world.tracer !== null) traceLostWrites(node, [...writes, ...(listExternal?.() ?? [])], world);
-  node.hasPower = false;
+  node.powerOff();
   if (node.hasExited) {
     // The node boots when power returns, as if its program had still been running.
     node.hasExited = false;
@@ -82,7 +82,7 @@ function traceLostWrites(node: SimNode, writes: LostWritesFact['writes'], { trac
 /** Shuts a node down permanently. Its connections are closed first, and then the machine goes silent. */
 export function shutDown(node: SimNode, world: World): void {
   killProcess(node, world);
-  node.hasPower = false;
+  node.powerOff();
 }
 
 function endProcess(node: SimNode, world: World): void {

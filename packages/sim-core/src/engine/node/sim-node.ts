@@ -15,6 +15,7 @@ import type { StuckEvent, StuckRequests } from './admission.ts';
 import { AwaitingSyncQueue } from './awaiting-sync-queue.ts';
 import { LateMessages, type Incarnation } from './late-messages.ts';
 import { NodeHost } from './node-host.ts';
+import { NodeKernel } from './node-kernel.ts';
 import { TimerTable } from './timer-table.ts';
 import { WorkQueue, type ParkedEvent } from './work-queue.ts';
 import { ORIGINAL_VERSION, type NodeSpec } from '../world-spec.ts';
@@ -50,6 +51,7 @@ export class SimNode {
   /** The random stream that orders this node's timers among events due at the same time. */
   readonly schedule: Stream;
   readonly random: Stream;
+  readonly kernel: NodeKernel;
   readonly host: NodeHost;
   state: any = undefined;
   /** Number of overlapping outages that are keeping the node down. */
@@ -120,6 +122,7 @@ export class SimNode {
     this.work = new WorkQueue(spec.capacity, name, streams);
     this.schedule = streams.stream(`schedule/${name}`);
     this.random = streams.stream(`node/${name}`);
+    this.kernel = new NodeKernel(world, this);
     this.host = new NodeHost(world, this);
     this.refreshOpen();
   }
@@ -158,6 +161,11 @@ export class SimNode {
   restartsAfter(exitCode: number): boolean {
     const { restart = 'on-failure' } = this.#spec;
     return restart === 'always' || (restart === 'on-failure' && exitCode !== 0);
+  }
+
+  powerOff(): void {
+    this.hasPower = false;
+    this.kernel.losePower();
   }
 
   /** Frees the memory that a program keeps outside its state. */
