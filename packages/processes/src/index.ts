@@ -54,7 +54,7 @@ export { createInside } from './guest/inside-module.ts';
 export type { Machine } from './machine/machine.ts';
 export { HIDDEN_FILE, WORKING_DIRECTORY, WORKSPACE } from './guest/project.ts';
 export { addressOfNode } from './guest/host-names.ts';
-export type { TcpConnection } from './tcp/tcp-connection.ts';
+export type { TcpConnection, TcpTimeouts } from './tcp/tcp-connection.ts';
 
 // Network packets.
 export type { Segment } from './tcp/segment.ts';

@@ -32,6 +32,12 @@ export class KeepAlive {
     return Math.max(0, this.#heardMicros + this.settings!.idleMicros - nowMicros);
   }
 
+  /** If a probe has gone unanswered, the total time that the connection waits for its peer. Otherwise 0. */
+  get waitMicros(): Micros {
+    const { idleMicros, intervalMicros, maxProbes } = this.settings!;
+    return this.#unansweredProbes > 1 ? idleMicros + intervalMicros * maxProbes : 0;
+  }
+
   /** Counts a keepalive probe that is about to be sent. Returns false if too many have already gone unanswered. */
   takeProbe(): boolean {
     this.#unansweredProbes += 1;

@@ -76,6 +76,13 @@ export interface Interceptor {
   onClose(): void;
 }
 
+/** The socket options that decide how soon a connection gives up on a silent peer. Both are off by default. */
+export interface TcpTimeouts {
+  readonly keepAlive?: KeepAliveSettings;
+  /** See `TcpConnection.userTimeoutMicros`. */
+  readonly userMicros?: Micros;
+}
+
 export interface Endpoints {
   readonly peer: NodeId;
   readonly id: number;
@@ -104,6 +111,8 @@ export class TcpConnection {
   readonly middlebox: Middlebox | undefined;
   isOpen = false;
   isClosed = false;
+  /** How long sent data may go unacknowledged before the connection fails. This is Linux's `TCP_USER_TIMEOUT`. */
+  userTimeoutMicros: Micros = Infinity;
   /** The last data segment in each direction, for the debugger. */
   lastSent: Data | undefined = undefined;
   lastReceived: Data | undefined = undefined;
@@ -138,6 +147,8 @@ export class TcpConnection {
   #allowedBytes = Infinity;
   #retries = 0;
   #timeoutMicros = FIRST_TIMEOUT;
+  /** How long the retransmission timer has run since the last new acknowledgement. */
+  #waitedMicros: Micros = 0;
   #repeatedAcks = 0;
   /** Segments below this number were in flight when one was lost. We resend one of them each time an ACK arrives. */
   #recoverBelow = 0;
@@ -302,7 +313,7 @@ export class TcpConnection {
     this.#inFlight.push(segment);
     this.#stopTimer('ack');
     this.#send(segment);
-    if (!this.#timers.has('retransmit')) this.#startTimer('retransmit', this.#timeoutMicros);
+    if (!this.#timers.has('retransmit')) this.#startRetransmitTimer();
   }
 
   /** Records the text around a segment, so that reports can redact a credential that is split across segments. */
@@ -372,8 +383,9 @@ export class TcpConnection {
     for (const { bytes } of this.#inFlight.splice(0, ack - oldest.sequence)) this.#acknowledgedBytes += bytes.length;
     this.#repeatedAcks = 0;
     this.#timeoutMicros = FIRST_TIMEOUT;
+    this.#waitedMicros = 0;
     this.#stopTimer('retransmit');
-    if (this.#inFlight.length > 0) this.#startTimer('retransmit', this.#timeoutMicros);
+    if (this.#inFlight.length > 0) this.#startRetransmitTimer();
     if (ack < this.#recoverBelow) this.#resend(this.#inFlight[0]);
     this.#sendQueued();
     if (this.#waiters.length > 0) this.#stack.owner.enter(() => this.#wakeWaiters());
@@ -498,6 +510,7 @@ export class TcpConnection {
     if (delay > 0) {
       this.#startTimer('keepalive', delay);
     } else if (this.#keepAlive.takeProbe()) {
+      this.#stack.noteProbing(this.#keepAlive.waitMicros);
       this.#send({ type: 'ack', ...this.#address, ack: this.#expected, isProbe: true });
       this.#startTimer('keepalive', intervalMicros);
     } else {
@@ -515,14 +528,21 @@ export class TcpConnection {
 
   #onRetransmitTimeout(): void {
     this.#retries += 1;
-    if (this.#retries > (this.#isOrphan ? MAX_ORPHAN_RETRIES : MAX_RETRIES)) {
+    this.#waitedMicros += this.#timeoutMicros;
+    const maxRetries = this.#isOrphan ? MAX_ORPHAN_RETRIES : MAX_RETRIES;
+    if (this.#retries > maxRetries || this.#waitedMicros >= this.userTimeoutMicros) {
       this.interceptor?.onGivenUp();
       this.#fail('ETIMEDOUT');
       return;
     }
     this.#timeoutMicros = Math.min(this.#timeoutMicros * 2, LAST_TIMEOUT);
     this.#recover();
-    this.#startTimer('retransmit', this.#timeoutMicros);
+    this.#startRetransmitTimer();
+  }
+
+  #startRetransmitTimer(): void {
+    const leftMicros = Math.max(0, this.userTimeoutMicros - this.#waitedMicros);
+    this.#startTimer('retransmit', Math.min(this.#timeoutMicros, leftMicros));
   }
 
   #onAckDue(): void {
@@ -579,7 +599,7 @@ export class TcpConnection {
     this.#timers.clear();
     this.moveTo(kernel);
     if (this.#isBreaking) return this.reset();
-    if (this.#inFlight.length > 0) this.#startTimer('retransmit', this.#timeoutMicros);
+    if (this.#inFlight.length > 0) this.#startRetransmitTimer();
     this.close();
   }
 

@@ -65,6 +65,8 @@ export interface TcpOwner {
 
 export class TcpStack {
   readonly owner: TcpOwner;
+  /** The longest that any connection has been prepared to probe a silent peer. */
+  longestProbingMicros: Micros = 0;
   readonly #listeners = new Map<Port, Listener>();
   readonly #connections = new Map<string, TcpConnection>();
   /** The peers of connections that sat idle for a long time and have since closed. */
@@ -230,6 +232,10 @@ export class TcpStack {
       ? `its data does not reach ${hostNames[peer]}`
       : `data from ${hostNames[peer]} does not arrive`;
     this.owner.note(() => `${what}, because the NAT has forgotten the connection`);
+  }
+
+  noteProbing(micros: Micros): void {
+    this.longestProbingMicros = Math.max(this.longestProbingMicros, micros);
   }
 
   get nowMicros(): Micros {

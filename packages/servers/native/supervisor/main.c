@@ -83,7 +83,7 @@ static void carry_out(const struct request *request, char *bytes) {
     case REQUEST_SEND:
       if (request->connection == streams_connection) return feed_standard_input(bytes, request->length);
       return receive_input(request->connection, bytes, request->length);
-    case REQUEST_CLOSE: return close_connection(request->connection, request->argument == 1);
+    case REQUEST_CLOSE: return close_connection(request->connection, request->argument);
     case REQUEST_SIGNAL: return signal_server(request->connection, request->argument);
     case REQUEST_CONNECTED: return establish_connection(request->connection);
     case REQUEST_ACKNOWLEDGE: return acknowledge_output(request->connection);

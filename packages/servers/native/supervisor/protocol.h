@@ -38,7 +38,7 @@ enum operation {
   /* Opens a connection. The payload is "PEER_ADDRESS PEER_PORT PORT". Yields RECORD_CLOSED if nothing is listening. */
   REQUEST_OPEN,
   REQUEST_SEND,
-  /* Ends the input, or resets the connection if `argument` is 1. Refuses a connection that is still connecting. */
+  /* Ends the input, or breaks the connection with the errno in `argument`. Fails a pending connect in both cases. */
   REQUEST_CLOSE,
   /* Sends signal `argument` to the connection's last reader, or to the main process if `connection` is -1. */
   REQUEST_SIGNAL,
@@ -173,6 +173,11 @@ enum record_kind {
   RECORD_FLIPPED,
   /* The send buffer of connection `value` is filling up. Not sent again until REQUEST_ACKNOWLEDGE. */
   RECORD_FILLING,
+  /*
+   * The timeouts of connection `value` have changed. The payload has the values of SO_KEEPALIVE, TCP_KEEPIDLE,
+   * TCP_KEEPINTVL, TCP_KEEPCNT and TCP_USER_TIMEOUT, separated by spaces.
+   */
+  RECORD_TIMEOUTS,
 };
 
 /* A record header, followed by `length` bytes of payload. */

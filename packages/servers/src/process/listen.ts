@@ -1,5 +1,6 @@
 /** Accepts connections and injects the failures that all servers support. */
 import net from 'node:net';
+import type { TcpTimeouts } from '@barksim/processes';
 import { offerTls } from './postgres-tls.ts';
 
 const REFUSAL_MILLIS = 1_000;
@@ -36,7 +37,7 @@ export interface Session {
   onInput(bytes: Buffer): void;
   /** `onEnd` and `onReset` are only called if `allowHalfOpen` is set. */
   onEnd?(): void;
-  onReset?(): void;
+  onReset?(code: string): void;
   onClose?(): void;
 }
 
@@ -84,6 +85,10 @@ export class Connection {
   /** Calls back once the peer has acknowledged what was sent so far, or never will. A closed socket doesn't. */
   whenAcknowledged(callBack: () => void): void {
     Reflect.get(this.#tcp, '_handle')?.[Symbol.for('barksim.whenAcknowledged')](callBack);
+  }
+
+  setTimeouts(timeouts: TcpTimeouts): void {
+    Reflect.get(this.#tcp, '_handle')?.[Symbol.for('barksim.setTimeouts')](timeouts);
   }
 
   #sendWaiting(): void {
@@ -136,6 +141,9 @@ export function feedSession(socket: net.Socket, session: Session): void {
   socket.on('data', (bytes: Buffer) => session.onInput(bytes));
   // Errors need no handling, because a 'close' event always follows.
   socket.on('error', () => {});
-  if (socket.allowHalfOpen) socket.on('end', () => session.onEnd?.()).on('error', () => session.onReset?.());
+  if (socket.allowHalfOpen)
+    socket
+      .on('end', () => session.onEnd?.())
+      .on('error', ({ code = 'ECONNRESET' }: NodeJS.ErrnoException) => session.onReset?.(code));
   socket.on('close', () => session.onClose?.());
 }

@@ -158,8 +158,9 @@ export class Relay implements Device<RelayInput, RelayAction[]>, DataSource {
       case 'data':
         return this.#sockets.passBytes(input.socket, input.bytes);
       case 'end':
+        return this.#sockets.endInput(input.socket);
       case 'reset':
-        return this.#sockets.endInput(input.socket, input.type === 'reset');
+        return this.#sockets.endInput(input.socket, input.code);
       case 'close':
         return this.#sockets.close(input.socket);
     }

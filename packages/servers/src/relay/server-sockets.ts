@@ -86,18 +86,19 @@ export class ServerSockets {
     this.#server.link.send(known.connection, known.session?.adaptInput?.(bytes) ?? bytes);
   }
 
-  endInput(socket: number, isReset: boolean): void {
+  /** Ends the server's input normally, or with the error `code`. */
+  endInput(socket: number, code?: string): void {
     const known = this.#sockets.get(socket);
     if (known === undefined) return;
     this.#joins.noteResult(socket, 'refused');
-    if (isReset) this.#server.link.reset(known.connection);
+    if (code !== undefined) this.#server.link.reset(known.connection, code);
     else this.#server.link.close(known.connection);
   }
 
   close(socket: number): void {
     this.#closedSockets.add(socket);
     this.#silentClients.delete(socket);
-    this.endInput(socket, false);
+    this.endInput(socket);
     this.#sockets.delete(socket);
     // A writer that waits for room has to wake up, to learn that its peer is gone.
     this.acknowledge(socket);
@@ -153,6 +154,7 @@ export class ServerSockets {
         this.#awaitedAcks.set(socket, connection);
         this.#server.actions.push({ type: 'await-ack', socket });
       },
+      onTimeouts: (timeouts) => void this.#server.actions.push({ type: 'set-timeouts', socket, timeouts }),
       onClose: () => {
         session?.onClose?.();
         this.#server.actions.push({ type: 'close', socket });

@@ -37,6 +37,10 @@ function dispatch(action: RelayAction): void {
         // The relay's other actions come first, and so does the error from a failed write.
         setImmediate(() => pass({ type: 'acknowledged', socket: action.socket }));
       });
+    case 'set-timeouts':
+      // A ready-made server's recipe overrides them with a delay that suits short runs.
+      if (settings.keepAliveMillis !== undefined) return;
+      return connections.get(action.socket)?.setTimeouts(action.timeouts);
     case 'close':
       return connections.get(action.socket)?.close();
     case 'reset':
@@ -94,7 +98,7 @@ function follow(socket: number, connection: Connection): Session {
   return {
     onInput: (bytes) => pass({ type: 'data', socket, bytes: bytes.toString('latin1') }),
     onEnd: () => pass({ type: 'end', socket }),
-    onReset: () => pass({ type: 'reset', socket }),
+    onReset: (code) => pass({ type: 'reset', socket, code }),
     onClose() {
       connections.delete(socket);
       pass({ type: 'close', socket });

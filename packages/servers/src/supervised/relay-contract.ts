@@ -3,6 +3,7 @@
  * passes their bytes to the server. The process numbers accepted sockets up from 1, and the relay numbers outbound
  * sockets down from -1. Bytes are stored as Latin-1 strings.
  */
+import type { TcpTimeouts } from '@barksim/processes';
 import type { Micros } from '@barksim/sim-core';
 
 /** The event emitted on the simulated `process` object when a `terminated-sessions` fault starts. */
@@ -26,7 +27,9 @@ export type RelayInput =
   | { readonly type: 'boot' | 'tick' | 'stop' | 'terminate-sessions' | 'flushed' }
   | { readonly type: 'accept'; readonly socket: number; readonly port: number; readonly peer: Endpoint }
   | { readonly type: 'data'; readonly socket: number; readonly bytes: string }
-  | { readonly type: 'connected' | 'acknowledged' | 'end' | 'reset' | 'close'; readonly socket: number };
+  /** The connection has failed with an error such as `ETIMEDOUT`. */
+  | { readonly type: 'reset'; readonly socket: number; readonly code: string }
+  | { readonly type: 'connected' | 'acknowledged' | 'end' | 'close'; readonly socket: number };
 
 export type RelayAction =
   | ({ readonly type: 'datagram' } & Datagram)
@@ -34,6 +37,7 @@ export type RelayAction =
   | { readonly type: 'connect'; readonly socket: number; readonly peer: Endpoint }
   | { readonly type: 'send'; readonly socket: number; readonly bytes: string }
   | { readonly type: 'close' | 'reset'; readonly socket: number }
+  | { readonly type: 'set-timeouts'; readonly socket: number; readonly timeouts: TcpTimeouts }
   /** Asks for the input `acknowledged`, once the peer has everything that was sent on the socket. */
   | { readonly type: 'await-ack'; readonly socket: number }
   | { readonly type: 'tick'; readonly delayMicros: Micros }

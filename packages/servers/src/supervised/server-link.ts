@@ -1,5 +1,6 @@
 /** Manages a real server's connections during one boot of its node. */
 import os from 'node:os';
+import type { TcpTimeouts } from '@barksim/processes';
 import { MILLISECOND, type Micros } from '@barksim/sim-core';
 import { NO_PORT, STANDARD_STREAMS } from './launch.ts';
 import type { Datagram, Endpoint } from './relay-contract.ts';
@@ -22,6 +23,7 @@ export interface Receiver {
   onData(bytes: string, connection: number): void;
   /** Asks for a call to `ServerLink.acknowledge`, once the output so far has arrived. Default: it has. */
   onFilling?(connection: number): void;
+  onTimeouts?(timeouts: TcpTimeouts): void;
   onClose?(): void;
 }
 
@@ -58,6 +60,13 @@ export interface LinkOptions {
 /** The source ports for barksim's own connections. */
 const LOCAL_PORTS = { first: 20_000, count: 10_000 };
 const BOOT_SPREAD_MICROS: Micros = 20 * MILLISECOND;
+/** A recording must replay on any system, so these don't come from `os.constants`. */
+const LINUX_ERRNOS: Readonly<Record<string, number>> = {
+  ECONNRESET: 104,
+  ETIMEDOUT: 110,
+  ECONNREFUSED: 111,
+  EHOSTUNREACH: 113,
+};
 const NULL_RECEIVER: Receiver = { onData() {} };
 
 export class ServerLink {
@@ -159,9 +168,9 @@ export class ServerLink {
     this.#request({ operation: 'close', connection });
   }
 
-  /** Resets a connection, so that the server's next call on it fails. */
-  reset(connection: number): void {
-    this.#request({ operation: 'close', connection, argument: 1 });
+  /** Breaks a connection, so that the server's next call on it fails. */
+  reset(connection: number, code = 'ECONNRESET'): void {
+    this.#request({ operation: 'close', connection, argument: LINUX_ERRNOS[code] ?? LINUX_ERRNOS['ECONNRESET'] });
   }
 
   /** Signals the process that serves `connection`, or the main process if it is omitted. */
@@ -216,6 +225,8 @@ export class ServerLink {
     for (const port of receives) this.udpPorts.add(port);
     for (const name of refusedCalls) this.refusedCalls.add(name);
     for (const { connection, peer } of connects) this.#receivers.set(connection, this.#connectOut(connection, peer));
+    for (const { connection, ...timeouts } of reply.timeouts ?? [])
+      this.#receivers.get(connection)?.onTimeouts?.(timeouts);
     for (const { connection, bytes, isClosed } of outputs) {
       const receiver = this.#receivers.get(connection);
       if (bytes !== '') receiver?.onData(bytes, connection);

@@ -1,6 +1,6 @@
 /** Encodes requests to the supervisor and decodes its replies. This must match `native/supervisor/protocol.h`. */
-import type { FileCall } from '@barksim/processes';
-import { HOUR, MINUTE, type Micros, type UnsyncedChange } from '@barksim/sim-core';
+import type { FileCall, TcpTimeouts } from '@barksim/processes';
+import { HOUR, MILLISECOND, MINUTE, SECOND, type Micros, type UnsyncedChange } from '@barksim/sim-core';
 import { KEPT, ONLY_LENGTH, type ChangeFate } from '@barksim/sim-core/internal';
 import { readInt32 } from '@barksim/wire';
 import type { Datagram, Endpoint } from './relay-contract.ts';
@@ -52,6 +52,7 @@ const RECORD_KINDS = [
   'call-ended',
   'flipped',
   'filling',
+  'timeouts',
 ] as const;
 const REQUEST_BYTES = 48;
 const RECORD_BYTES = 16;
@@ -78,7 +79,7 @@ export interface ServerRequest extends ServerClock {
    * connection, or to the main process if this is omitted.
    */
   readonly connection?: number | undefined;
-  /** The seed for `boot` or `flip-bit`, the signal number, or the port for `datagram`. */
+  /** The seed for `boot` or `flip-bit`, the signal number, the errno for `close`, or the port for `datagram`. */
   readonly argument?: number | undefined;
   /** The payload, as a Latin-1 string. */
   readonly bytes?: string | undefined;
@@ -147,6 +148,8 @@ export interface ServerReply {
   resets?: true;
   /** The connections whose send buffer is filling up. Each needs an `acknowledge` request. */
   filling?: number[];
+  /** The connections whose keepalive or user timeout has changed, in order. */
+  timeouts?: (TcpTimeouts & { readonly connection: number })[];
   /** The TCP ports that the server started listening on. */
   listens?: number[];
   /** The UDP ports that the server bound. */
@@ -265,6 +268,7 @@ export function addRecord(reply: ServerReply, { kind, value, bytes }: Supervisor
   else if (kind === 'synced') reply.hasSynced = true;
   else if (kind === 'resets') reply.resets = true;
   else if (kind === 'filling') (reply.filling ??= []).push(value);
+  else if (kind === 'timeouts') (reply.timeouts ??= []).push({ connection: value, ...decodeTimeouts(bytes) });
   else if (kind === 'listens') (reply.listens ??= []).push(value);
   else if (kind === 'receives') (reply.receives ??= []).push(value);
   else if (kind === 'listens-locally') (reply.listensLocally ??= []).push(value);
@@ -301,6 +305,11 @@ export function isValidReply(reply: ServerReply): boolean {
   const isText = (value: unknown): boolean => typeof value === 'string';
   const isPort = (port: number): boolean => port === (port & 0xffff);
   const isEndpoint = ({ address, port }: Endpoint): boolean => isText(address) && isPort(port);
+  const isPositive = (value: number): boolean => Number.isSafeInteger(value) && value > 0;
+  const areTimeouts = ({ keepAlive, userMicros = 1 }: TcpTimeouts): boolean =>
+    isPositive(userMicros) &&
+    (keepAlive === undefined ||
+      [keepAlive.idleMicros, keepAlive.intervalMicros, keepAlive.maxProbes].every(isPositive));
   const isChange = (change: UnsyncedChange): boolean => {
     if (change.type === 'entry')
       return [change.from, change.to].every((name) => name === null || isText(name)) && change.from !== change.to;
@@ -314,6 +323,7 @@ export function isValidReply(reply: ServerReply): boolean {
     datagrams.every(({ port, peer, bytes }) => isPort(port) && isEndpoint(peer) && isText(bytes)) &&
     connects.every(({ connection, peer }) => Number.isInteger(connection) && isEndpoint(peer)) &&
     (reply.filling ?? []).every(Number.isInteger) &&
+    (reply.timeouts ?? []).every(areTimeouts) &&
     refusedCalls.every(isText) &&
     stalls.every(({ call, micros }) => isText(call) && Number.isInteger(micros)) &&
     isText(reply.printed ?? '') &&
@@ -334,6 +344,19 @@ function outputOf({ outputs }: ServerReply, connection: number): ServerOutput {
 function decodeEndpoint(text: string): Endpoint {
   const [address, port] = text.split(' ');
   return { address: address!, port: Number(port) };
+}
+
+function decodeTimeouts(text: string): TcpTimeouts {
+  const [isOn, idleSeconds = 0, intervalSeconds = 0, count = 0, userMillis = 0] = text.split(' ').map(Number);
+  const idleMicros = idleSeconds * SECOND;
+  const intervalMicros = intervalSeconds * SECOND;
+  const userMicros = userMillis * MILLISECOND;
+  // As in tcp(7), a user timeout overrides the number of probes.
+  const maxProbes = userMicros === 0 ? count : Math.max(1, Math.ceil((userMicros - idleMicros) / intervalMicros));
+  return {
+    ...(isOn === 1 && { keepAlive: { idleMicros, intervalMicros, maxProbes } }),
+    ...(userMicros > 0 && { userMicros }),
+  };
 }
 
 function decodeDatagram(text: string, port: number): Datagram {

@@ -13,6 +13,7 @@ import {
   failureOf,
   runSeed,
   SECOND,
+  SeededStreams,
   type Fault,
   type Scenario,
   type Trigger,
@@ -120,6 +121,40 @@ it.each<[string, string, string, number, Fault[]?]>([
     checks: [eventually('the server exits', ({ server }) => !server.isUp)],
   });
   expect((await run(scenario)).violations).toEqual([]);
+});
+
+/** A subscriber and its publisher, whose connection stays idle. */
+function subscription(mode: string, faults: Faults): Scenario {
+  const program = (role: string) =>
+    linuxServer({ ...pythonProgram(new URL('keep-alive.py', import.meta.url), role, mode), port: 7000 });
+  const nodes = { publisher: program('publisher'), subscriber: program('subscriber') };
+  return defineScenario({ name: 'keep-alive', nodes, faults, duration: '20s' });
+}
+
+it.each([
+  ['times out if keepalive is turned on before it connects', 'before-connect', 7],
+  ['times out if keepalive is turned on after it connects', 'after-connect', 7],
+  ['times out if it inherits keepalive from its listener', 'listener', 7],
+  ['times out if it sends data with TCP_USER_TIMEOUT', 'user-timeout', 7],
+  ['hangs if keepalive is turned off again', 'turned-off', undefined],
+])('a dropped connection %s', async (_claim, mode, seconds) => {
+  const drop: Fault = { kind: 'idle-drop', nodes: [1], peers: [0], idleMicros: SECOND / 2, at: SECOND };
+  const exits = (await run(subscription(mode, [drop]))).violations;
+  expect(exits.map(({ seen, atMicros }) => [/exits with code 5/.test(seen), Math.floor(atMicros / SECOND)])).toEqual(
+    seconds === undefined ? [] : [[true, seconds]],
+  );
+});
+
+it.each([
+  ['none', ['dead-connection', 'idle-drop']],
+  ['after-connect', ['dead-connection']],
+])('drops connections at random, but only finds them idle without keepalive: %s', async (mode, expected) => {
+  const scenario = subscription(mode, 'common');
+  await run(scenario);
+  const kinds = Array.from({ length: 200 }, (_, seed) => scenario.draw(new SeededStreams(String(seed))).faults)
+    .flat()
+    .map(({ kind }) => kind);
+  expect(['dead-connection', 'idle-drop'].filter((kind) => kinds.includes(kind as never))).toEqual(expected);
 });
 
 it('warns of lost temporary files only after a restart, and only if the data directory is unused', async () => {

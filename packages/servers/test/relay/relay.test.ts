@@ -154,12 +154,13 @@ describe('a connection', () => {
   });
 
   it.each([
-    ['end', undefined],
-    ['close', undefined],
-    ['reset', 1],
-  ] as const)('passes on its %s', (type, argument) => {
+    [{ type: 'end' }, undefined],
+    [{ type: 'close' }, undefined],
+    [{ type: 'reset', code: 'ECONNRESET' }, 104],
+    [{ type: 'reset', code: 'ETIMEDOUT' }, 110],
+  ] as const)('passes on its %o', (ending, argument) => {
     const { handle, requests } = serve();
-    handle({ type, socket: 1 });
+    handle({ ...ending, socket: 1 });
     expect(requests.map((request) => [request.operation, request.argument])).toEqual([['close', argument]]);
   });
 
@@ -167,7 +168,7 @@ describe('a connection', () => {
     const { handle, requests } = serve();
     expect(handle(DATA, { resets: true })).toEqual([{ type: 'reset', socket: 1 }]);
     handle({ type: 'close', socket: 1 }, output(0, 'late'));
-    expect(requests.at(-1)).toMatchObject({ operation: 'close', connection: 0, argument: 1 });
+    expect(requests.at(-1)).toMatchObject({ operation: 'close', connection: 0, argument: 104 });
   });
 });
 

@@ -43,7 +43,13 @@ export const SERVICE: NodeKind<ProcessState> = {
       return listHoldings(machine, nowMicros, (node) => findMachine(stateOf(node) as ProcessState));
     },
     longestTimerOf: (state) =>
-      Math.max(0, ...(findMachine(state)?.guests ?? []).map((guest) => watchedOf(guest).longestTimerMicros)),
+      Math.max(
+        0,
+        ...(findMachine(state)?.guests ?? []).flatMap((guest) => [
+          watchedOf(guest).longestTimerMicros,
+          guest.tcp.longestProbingMicros,
+        ]),
+      ),
     statusOf: (state): ServiceStatus => {
       const brokenRoutes = findMachine(state)!.guests.flatMap((guest) =>
         watchedOf(guest).requests.brokenRoutes.map(([route, errors]) => [guest.mask(route), errors] as const),

@@ -40,8 +40,8 @@ export function learnTraffic(run: OpenRun, cluster: Cluster, findsIdlePaths: boo
 }
 
 /** Drops the group pairs that include a built-in server like Redis, since those ping or close idle connections. */
-export function withoutReadyMade(paths: readonly GroupPath[], { readyMadeGroups }: Cluster): GroupPath[] {
-  return paths.filter((path) => !path.some((group) => readyMadeGroups.includes(group)));
+export function withoutReadyMade(paths: readonly GroupPath[], { offTheShelfGroups }: Cluster): GroupPath[] {
+  return paths.filter((path) => !path.some((group) => offTheShelfGroups.includes(group)));
 }
 
 /** Returns the sets of built-in servers that connect to each other, such as a Redis primary and its replicas. */

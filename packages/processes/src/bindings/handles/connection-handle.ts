@@ -1,12 +1,12 @@
 /** The handle for a TCP or Unix socket connection. */
 import { errnoOf } from '../../errors/system-error.ts';
-import { WHEN_ACKNOWLEDGED } from '../../guest/device.ts';
+import { SET_TIMEOUTS, WHEN_ACKNOWLEDGED } from '../../guest/device.ts';
 import type { AcceptListener, SocketListener } from '../../guest/guest-listener.ts';
 import type { Guest, GuestHandle } from '../../guest/guest.ts';
 import { IPV6_PREFIX } from '../../guest/host-names.ts';
 import { keepAliveSettings } from '../../tcp/keep-alive.ts';
 import type { Port } from '../../tcp/segment.ts';
-import type { TcpConnection } from '../../tcp/tcp-connection.ts';
+import type { TcpConnection, TcpTimeouts } from '../../tcp/tcp-connection.ts';
 import { writeAddress } from './base-handle.ts';
 import { findSocketFile } from './socket-files.ts';
 import { StreamHandle, type PendingRequest, type WriteOutcome } from './stream-handle.ts';
@@ -229,6 +229,13 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
   [WHEN_ACKNOWLEDGED](callBack: () => void): void {
     if (this.#connection === undefined) callBack();
     else this.#connection.whenAcknowledged(callBack);
+  }
+
+  /** Only for barksim's own servers. */
+  [SET_TIMEOUTS]({ keepAlive, userMicros = Infinity }: TcpTimeouts): void {
+    if (this.#connection === undefined) return;
+    this.#connection.setKeepAlive(keepAlive);
+    this.#connection.userTimeoutMicros = userMicros;
   }
 
   /** The number of bytes that the operating system hasn't accepted yet. */

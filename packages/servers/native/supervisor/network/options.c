@@ -18,6 +18,9 @@
 #define UDP_GRO 104
 #endif
 
+/* Linux's limits for the keepalive options. */
+enum { MAX_KEEP_ALIVE_SECONDS = 32767, MAX_KEEP_ALIVE_PROBES = 127 };
+
 struct option {
   int level, number;
   unsigned default_value;
@@ -39,8 +42,8 @@ static const struct option KEPT_OPTIONS[] = {
   KEPT(IP, IP_PKTINFO, 0), KEPT(IP, IP_RECVTOS, 0), KEPT(IP, IP_TOS, 0), KEPT(IP, IP_TTL, 64),
 
   KEPT(TCP, TCP_CORK, 0), KEPT(TCP, TCP_DEFER_ACCEPT, 0), KEPT(TCP, TCP_FASTOPEN, 0),
-  KEPT(TCP, TCP_FASTOPEN_CONNECT, 0), KEPT(TCP, TCP_KEEPCNT, 0), KEPT(TCP, TCP_KEEPIDLE, 0),
-  KEPT(TCP, TCP_KEEPINTVL, 0), KEPT(TCP, TCP_MAXSEG, 536), KEPT(TCP, TCP_NODELAY, 0), KEPT(TCP, TCP_NOTSENT_LOWAT, 0),
+  KEPT(TCP, TCP_FASTOPEN_CONNECT, 0), KEPT(TCP, TCP_KEEPCNT, 9), KEPT(TCP, TCP_KEEPIDLE, 7200),
+  KEPT(TCP, TCP_KEEPINTVL, 75), KEPT(TCP, TCP_MAXSEG, 536), KEPT(TCP, TCP_NODELAY, 0), KEPT(TCP, TCP_NOTSENT_LOWAT, 0),
   KEPT(TCP, TCP_QUICKACK, 0), KEPT(TCP, TCP_USER_TIMEOUT, 0),
 };
 _Static_assert(COUNT_OF(KEPT_OPTIONS) <= MAX_KEPT_OPTIONS, "a socket has room for all options");
@@ -78,6 +81,29 @@ void set_default_options(struct socket *socket) {
   for (size_t i = 0; i < COUNT_OF(KEPT_OPTIONS); i += 1) socket->options[i] = KEPT_OPTIONS[i].default_value;
 }
 
-bool has_option(const struct socket *socket, int level, int number) {
-  return socket->options[find_kept_option(level, number)] != 0;
+bool is_valid_option(int level, int number, int value) {
+  switch (level == SOL_TCP ? number : 0) {
+    case TCP_KEEPIDLE:
+    case TCP_KEEPINTVL: return value >= 1 && value <= MAX_KEEP_ALIVE_SECONDS;
+    case TCP_KEEPCNT: return value >= 1 && value <= MAX_KEEP_ALIVE_PROBES;
+    case TCP_USER_TIMEOUT: return value >= 0;
+    default: return true;
+  }
+}
+
+static unsigned value_of(const struct socket *socket, int level, int number) {
+  return socket->options[find_kept_option(level, number)];
+}
+
+bool has_option(const struct socket *socket, int level, int number) { return value_of(socket, level, number) != 0; }
+
+void report_timeouts(struct socket *socket) {
+  bool keeps_alive = has_option(socket, SOL_SOCKET, SO_KEEPALIVE);
+  unsigned user_millis = value_of(socket, SOL_TCP, TCP_USER_TIMEOUT);
+  if (!keeps_alive && user_millis == 0 && socket->timeouts[0] == 0) return;
+  char text[sizeof socket->timeouts];
+  snprintf(text, sizeof text, "%d %u %u %u %u", keeps_alive, value_of(socket, SOL_TCP, TCP_KEEPIDLE),
+           value_of(socket, SOL_TCP, TCP_KEEPINTVL), value_of(socket, SOL_TCP, TCP_KEEPCNT), user_millis);
+  if (strcmp(text, socket->timeouts) != 0) reply_with(RECORD_TIMEOUTS, socket->connection, text, strlen(text));
+  strcpy(socket->timeouts, text);
 }

@@ -10,3 +10,8 @@ long find_kept_option(int level, int number);
 
 /* Whether an option is enabled. It must be one of KEPT_OPTIONS. */
 bool has_option(const struct socket *socket, int level, int number);
+
+bool is_valid_option(int level, int number, int value);
+
+/* Sends RECORD_TIMEOUTS for an open connection, if there is a change to report. */
+void report_timeouts(struct socket *socket);

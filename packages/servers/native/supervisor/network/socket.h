@@ -49,6 +49,8 @@ struct socket {
   struct socket *listener;
   int waiting_count;
   unsigned options[MAX_KEPT_OPTIONS];
+  /* The payload of the connection's last RECORD_TIMEOUTS. */
+  char timeouts[48];
   struct linger linger;
 };
 

@@ -27,13 +27,10 @@ void reset_ports(void) {
 
 /* ---- The send buffer ---- */
 
-static unsigned *send_buffer_option(struct socket *socket) {
-  return &socket->options[find_kept_option(SOL_SOCKET, SO_SNDBUF)];
-}
-
 /* Linux doubles the size that a program asks for. */
 static size_t send_buffer_bytes(struct socket *socket) {
-  return MAX(2 * MIN(*send_buffer_option(socket), MAX_SEND_BUFFER_OPTION), MIN_SEND_BUFFER_BYTES);
+  unsigned asked_bytes = socket->options[find_kept_option(SOL_SOCKET, SO_SNDBUF)];
+  return MAX(2 * MIN(asked_bytes, MAX_SEND_BUFFER_OPTION), MIN_SEND_BUFFER_BYTES);
 }
 
 static size_t room_of(struct socket *socket) {
@@ -300,7 +297,7 @@ static struct socket *add_waiting(struct socket *listener, struct name name, str
   socket->name = name;
   socket->peer_name = peer_name;
   socket->listener = listener;
-  *send_buffer_option(socket) = *send_buffer_option(listener);
+  memcpy(socket->options, listener->options, sizeof socket->options);
   listener->waiting_count += 1;
   listener->stream.file.input_edges += 1;
   return socket;
@@ -320,12 +317,13 @@ long on_accept4(int fd, address_t address, address_t length, int flags) {
 
 long on_accept(int fd, address_t address, address_t length) { return on_accept4(fd, address, length, 0); }
 
-static void break_connection(struct socket *socket) {
-  socket->error = socket->state == CONNECTING ? ECONNREFUSED : ECONNRESET;
+static void break_connection(struct socket *socket, int error) {
+  socket->error = error;
   if (socket->state == CONNECTING) socket->state = REFUSED;
   end_input(&socket->stream);
   shut_output(socket);
   socket->connection = NO_CONNECTION;
+  socket->timeouts[0] = 0;
 }
 
 static void establish(struct socket *socket) {
@@ -335,7 +333,7 @@ static void establish(struct socket *socket) {
 
 static void connect_inside(struct socket *socket) {
   struct socket *listener = find_listener(socket->peer_name);
-  if (listener == NULL) return break_connection(socket);
+  if (listener == NULL) return break_connection(socket, ECONNREFUSED);
   join_streams(&socket->stream, &add_waiting(listener, socket->peer_name, socket->name)->stream);
   establish(socket);
 }
@@ -402,7 +400,7 @@ long on_shutdown(int fd, int how) {
       if (how != SHUT_WR) stop_listening(socket);
       return 0;
     case CONNECTING:
-      break_connection(socket);
+      break_connection(socket, ECONNREFUSED);
       return 0;
     case CONNECTED:
       if (how != SHUT_WR) end_input(&socket->stream);
@@ -471,9 +469,14 @@ long on_setsockopt(int fd, int level, int option, address_t value, unsigned leng
     return length < sizeof socket->linger ? -EINVAL : READ(value, socket->linger);
   long index = find_kept_option(level, option);
   TRY(index);
-  TRY(read_memory(value, &socket->options[index], MIN(length, sizeof(int))));
+  int integer = 0;
+  TRY(read_memory(value, &integer, MIN(length, sizeof integer)));
+  if (!is_valid_option(level, option, integer)) return -EINVAL;
+  socket->options[index] = integer;
+  if (socket->connection == NO_CONNECTION || socket->state != CONNECTED) return 0;
   /* The send buffer may have shrunk. */
-  if (socket->connection != NO_CONNECTION) await_acknowledgement(socket);
+  await_acknowledgement(socket);
+  report_timeouts(socket);
   return 0;
 }
 
@@ -492,12 +495,16 @@ void open_connection(int connection, const char *description) {
   struct socket *listener = find_listener(ip_name(node_address, port));
   if (listener == NULL) listener = find_listener(ip_name(INADDR_ANY, port));
   if (listener == NULL) return reply(RECORD_CLOSED, connection);
-  add_waiting(listener, ip_name(node_address, port), ip_name(inet_addr(peer), peer_port))->connection = connection;
+  struct socket *socket = add_waiting(listener, ip_name(node_address, port), ip_name(inet_addr(peer), peer_port));
+  socket->connection = connection;
+  report_timeouts(socket);
 }
 
 void establish_connection(int connection) {
   struct socket *socket = find_connection(connection);
-  if (socket != NULL) establish(socket);
+  if (socket == NULL) return;
+  establish(socket);
+  report_timeouts(socket);
 }
 
 void receive_input(int connection, const void *bytes, size_t length) {
@@ -515,10 +522,11 @@ void acknowledge_output(int connection) {
   await_acknowledgement(socket);
 }
 
-void close_connection(int connection, bool is_reset) {
+void close_connection(int connection, int error) {
   struct socket *socket = find_connection(connection);
   if (socket == NULL) return;
-  if (is_reset || socket->state == CONNECTING) break_connection(socket);
+  if (error != 0) break_connection(socket, error);
+  else if (socket->state == CONNECTING) break_connection(socket, ECONNREFUSED);
   else end_input(&socket->stream);
 }
 

@@ -14,7 +14,7 @@ void open_connection(int connection, const char *description);
 void establish_connection(int connection);
 void receive_input(int connection, const void *bytes, size_t length);
 void acknowledge_output(int connection);
-void close_connection(int connection, bool is_reset);
+void close_connection(int connection, int error);
 
 /* Returns the process that last read or accepted the connection, or NULL. */
 struct process *find_reader(int connection);

@@ -94,7 +94,7 @@ export function findDateTargets(timeZones: Traffic['timeZones'], { nodeKinds }: 
 
 /** Finds the node groups that the user's programs call. Calls from the test or a built-in server don't count. */
 function findDependencies(traffic: Traffic, cluster: Cluster): Dependency[] {
-  const paths = traffic.paths.filter(([from]) => from !== TEST_NODE && !cluster.readyMadeGroups.includes(from));
+  const paths = traffic.paths.filter(([from]) => from !== TEST_NODE && !cluster.offTheShelfGroups.includes(from));
   return groupsWith('connections', cluster)
     .map((group) => ({ nodes: cluster.roster.groups[group]!, callers: callersOf(group, paths, cluster) }))
     .filter(({ callers }) => callers.length > 0);

@@ -30,7 +30,7 @@ import {
 /** Fault kinds left out of the default random mix. Only runs that test one situation, such as a failover, use them. */
 const FOCUSED_KINDS: readonly FaultKind[] = ['refused-connections', 'dead-connection', 'slow-thread-pool'];
 /** Fault kinds to skip if all servers are Linux programs, because they would only affect the test's own client. */
-const CLIENT_KINDS: readonly FaultKind[] = ['idle-drop', 'stalls', 'no-keep-alive', 'dual-stack'];
+const CLIENT_KINDS: readonly FaultKind[] = ['stalls', 'no-keep-alive', 'dual-stack'];
 
 /** The minimum length of a calm run's fault period, because its faults need time to do harm. */
 const CALM_MICROS = 6 * SECOND;
@@ -98,7 +98,11 @@ export class ServiceFaults implements FaultSteering {
     // their delays to the timeout.
     if (kind === 'slow-link') return profileOf(this.#scenario).electionMicros === undefined;
     if (kind === 'call-fault') return targets.areBlackBoxes !== true || targets.hasFileCalls === true;
-    return !FOCUSED_KINDS.includes(kind) && !(targets.areBlackBoxes === true && CLIENT_KINDS.includes(kind));
+    if (targets.areBlackBoxes !== true) return !FOCUSED_KINDS.includes(kind);
+    // Linux programs have no focused runs, so these two join the mix if they have a connection to hit.
+    if (kind === 'idle-drop') return targets.paths?.some(({ staysIdle }) => staysIdle) === true;
+    if (kind === 'dead-connection') return (targets.dependencies ?? []).length > 0;
+    return !FOCUSED_KINDS.includes(kind) && !CLIENT_KINDS.includes(kind);
   }
 
   /** Returns how long and how busy a run's workload must be for its random faults to have an effect. */
