@@ -18,5 +18,5 @@ export { SERVICE_RULES } from './rules/rule-names.ts';
 export type { DataSource, IdVariant, Row, Snapshot, Tables } from './serial-runs/snapshots/snapshot.ts';
 export { noteFailedRace, prepareSnapshots, readSnapshot } from './serial-runs/snapshots/read-snapshot.ts';
 export type { ServiceStatus } from './watch/service-status.ts';
-export type { ReplicatedProgram } from './faults/targeting/fault-targets.ts';
+export type { ConfiguredProgram, ReplicatedProgram } from './faults/targeting/fault-targets.ts';
 export { LastOutput } from './watch/last-output.ts';

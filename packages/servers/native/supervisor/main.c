@@ -95,6 +95,7 @@ static void carry_out(const struct request *request, char *bytes) {
     case REQUEST_CONTINUE: return release_server(bytes);
     case REQUEST_FLIP_BIT: return flip_bit(bytes, strchr(bytes, '\0') + 1, request->argument);
     case REQUEST_REPAIR: return repair_flip(bytes);
+    case REQUEST_SET_HOSTS: return set_hosts(bytes);
     default: fail(RECORD_FAILED, 0, "the supervisor received the unknown request %d", request->operation);
   }
 }

@@ -64,6 +64,8 @@ enum operation {
   REQUEST_REPAIR,
   /* Says that the peer has all output up to the connection's last RECORD_FILLING. */
   REQUEST_ACKNOWLEDGE,
+  /* Replaces /etc/hosts with the payload. */
+  REQUEST_SET_HOSTS,
 };
 
 /* A directory entry change can only be kept if all earlier ones are kept too. */

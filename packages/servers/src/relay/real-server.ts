@@ -2,7 +2,14 @@
 import { FAULT_DEFINITIONS, type NodeKind } from '@barksim/sim-core';
 import { withoutGuards } from '@barksim/sim-core/internal';
 import { emitInProcess, findDevice, type ProcessState } from '@barksim/processes';
-import { deviceProcess, type NodeProcess, type ProcessOptions, type ServiceStatus } from '@barksim/services/internal';
+import {
+  deviceProcess,
+  listPlaces,
+  type ConfiguredProgram,
+  type NodeProcess,
+  type ProcessOptions,
+  type ServiceStatus,
+} from '@barksim/services/internal';
 import type { ListenOptions } from '../process/listen.ts';
 import { SETTINGS_VARIABLE } from '../process/settings.ts';
 import type { PreparedServer, ServerSetup } from '../supervised/launch.ts';
@@ -24,6 +31,8 @@ export interface Recipe extends Pick<ProcessOptions, 'onError'>, Pick<NodeKind, 
   /** Whether database faults apply to the server. */
   readonly isDatabase?: boolean;
 }
+
+const IP_ADDRESS = /\d+\.\d+\.\d+\.\d+/g;
 
 const SUPPORTED_DISK_FAULTS = ['sync-lies', 'slow-disk'];
 const DISK_FAULTS = FAULT_DEFINITIONS.filter(({ family }) => family === 'disks').map(({ kind }) => kind);
@@ -50,7 +59,13 @@ export function realServer(recipe: Recipe): NodeProcess {
       return [findSetup().digest, launch, imageDigest, nodes, protocolOptions];
     },
   );
+  const listFixedHosts: ConfiguredProgram['listFixedHosts'] = (group, roster) =>
+    listPlaces(group, roster).flatMap((place) => {
+      const written: string[] = JSON.stringify(findSetup().forNode?.(place) ?? {}).match(IP_ADDRESS) ?? [];
+      return roster.names.filter((name) => written.includes(place.addresses[name]!));
+    });
   return Object.assign(server, {
+    listFixedHosts,
     prepare: (): void => void findSetup().prepare(),
     isReadyMade: true,
     nodeKind: findKind(server.nodeKind, recipe),

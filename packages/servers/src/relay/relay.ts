@@ -89,6 +89,7 @@ export class Relay implements Device<RelayInput, RelayAction[]>, DataSource {
     if (this.#hasExited) return [];
     if (this.#startup.bootMicros !== undefined) return this.#waitForBoot(input, this.#startup.bootMicros);
     this.#host.probe.countWork(EVENTS_PER_INPUT);
+    this.#link.setAddresses(this.#host.listAddresses());
     if (input.type !== 'tick' || !this.#startup.isReady) this.#time.endSilence();
     this.#dispatch(input);
     this.#startup.checkLoopback();

@@ -6,6 +6,7 @@ import { NO_PORT, STANDARD_STREAMS } from './launch.ts';
 import type { Datagram, Endpoint } from './relay-contract.ts';
 import {
   encodeDatagram,
+  encodeHosts,
   encodeIdentity,
   encodeOpening,
   type Identity,
@@ -83,6 +84,7 @@ export class ServerLink {
   readonly #receivers = new Map<number, Receiver>();
   /** The request queue. The first entry is in progress. */
   readonly #orders: Order[] = [];
+  #identity: Identity;
   #connectionCount = 0;
   /** The clock reading sent with the last request. */
   #clock: ServerClock | undefined = undefined;
@@ -91,6 +93,7 @@ export class ServerLink {
 
   constructor(options: LinkOptions) {
     this.#options = options;
+    this.#identity = options.identity;
     this.port = options.port;
   }
 
@@ -112,7 +115,16 @@ export class ServerLink {
     this.exit = undefined;
     for (const each of [this.ports, this.udpPorts, this.#receivers]) each.clear();
     this.#receivers.set(STANDARD_STREAMS, this.#options.standardOutput ?? NULL_RECEIVER);
-    this.#request({ operation: 'boot', argument: seed, bytes: encodeIdentity(this.#options.identity) });
+    this.#request({ operation: 'boot', argument: seed, bytes: encodeIdentity(this.#identity) });
+  }
+
+  /** Updates the server's `/etc/hosts` if an address has changed. */
+  setAddresses(addresses: Identity['addresses']): void {
+    const known = this.#identity.addresses;
+    if (Object.keys(addresses).every((name) => addresses[name] === known[name])) return;
+    this.#identity = { ...this.#identity, addresses };
+    const hasBooted = this.#clock !== undefined;
+    if (hasBooted) this.#request({ operation: 'set-hosts', bytes: encodeHosts(addresses) });
   }
 
   tick(): void {

@@ -22,6 +22,7 @@ const OPERATIONS = [
   'flip-bit',
   'repair',
   'acknowledge',
+  'set-hosts',
 ] as const;
 /** The types of records in a reply, in the order of `enum record_kind` in protocol.h. */
 const RECORD_KINDS = [
@@ -194,8 +195,13 @@ export interface Identity {
 
 /** Encodes the payload for a `boot` request. */
 export function encodeIdentity({ name, addresses }: Identity): string {
+  return `${addresses[name]} ${name}\n${encodeHosts(addresses)}`;
+}
+
+/** Returns the contents of `/etc/hosts`, which is the payload for a `set-hosts` request. */
+export function encodeHosts(addresses: Identity['addresses']): string {
   const hosts = Object.entries(addresses).map(([host, address]) => `${address} ${host}\n`);
-  return `${addresses[name]} ${name}\n127.0.0.1 localhost\n${hosts.join('')}`;
+  return `127.0.0.1 localhost\n${hosts.join('')}`;
 }
 
 /** Encodes the payload for an `open` request. */

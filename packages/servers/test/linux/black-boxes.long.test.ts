@@ -18,7 +18,7 @@ import {
   type Scenario,
   type Trigger,
 } from '@barksim/sim-core';
-import { linuxClient, linuxServer } from '../../src/index.ts';
+import { linuxClient, linuxServer, type LinuxServerOptions } from '../../src/index.ts';
 import { needPython, pythonProgram } from '../python-program.ts';
 import { writeFiles } from '../write-files.ts';
 
@@ -43,6 +43,12 @@ function scenarioOf(role: string, mistake: string, faults: Faults = 'common'): S
 }
 
 const run = (scenario: Scenario, seed = 0) => callFromEventLoop(() => runSeed(scenario, String(seed)));
+
+/** Returns the random faults of many seeds. Only the first seed runs. */
+async function drawFaults(scenario: Scenario): Promise<Fault[]> {
+  await run(scenario);
+  return Array.from({ length: 200 }, (_, seed) => scenario.draw(new SeededStreams(String(seed))).faults).flat();
+}
 
 it('finds a reply sent before its sync with random faults, and shows the cause from the log', async () => {
   // A failed sync would expose the bug too, but this story is about a power loss.
@@ -150,11 +156,25 @@ it.each([
   ['after-connect', ['dead-connection']],
 ])('drops connections at random, but only finds them idle without keepalive: %s', async (mode, expected) => {
   const scenario = subscription(mode, 'common');
-  await run(scenario);
-  const kinds = Array.from({ length: 200 }, (_, seed) => scenario.draw(new SeededStreams(String(seed))).faults)
-    .flat()
-    .map(({ kind }) => kind);
+  const kinds = (await drawFaults(scenario)).map(({ kind }) => kind);
   expect(['dead-connection', 'idle-drop'].filter((kind) => kinds.includes(kind as never))).toEqual(expected);
+});
+
+function withPeer(faults: Faults, options?: Partial<LinuxServerOptions>): Scenario {
+  const program = { ...pythonProgram(new URL('new-address.py', import.meta.url)), port: 7000 };
+  const nodes = { watcher: linuxServer({ ...program, ...options }), peer: linuxServer(program) };
+  return defineScenario({ name: 'new-address', nodes, faults, duration: '10s' });
+}
+
+it("finds a peer's new address at its next lookup after a deploy", async () => {
+  const deploy: Fault = { kind: 'deploy', nodes: ['peer'], changesAddress: true, at: SECOND, until: 5 * SECOND };
+  expect((await run(withPeer([deploy]))).violations[0]?.seen).toContain('watcher exits with code 5');
+});
+
+it('changes addresses in random deploys, except for one that a program is configured with', async () => {
+  const faults = await drawFaults(withPeer('common', { env: ({ addresses }) => ({ PEER: addresses['peer']! }) }));
+  const moved = faults.flatMap((fault) => (fault.kind === 'deploy' && fault.changesAddress ? fault.nodes : []));
+  expect(new Set(moved)).toEqual(new Set([0]));
 });
 
 it('warns of lost temporary files only after a restart, and only if the data directory is unused', async () => {

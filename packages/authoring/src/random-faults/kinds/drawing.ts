@@ -43,6 +43,8 @@ export interface SwarmCluster {
    * all servers, as one group.
    */
   readonly deployed?: readonly { readonly nodes: readonly NodeId[]; readonly versions: readonly string[] }[];
+  /** The nodes that keep their address in a `deploy`, because a program is configured with it. Default: none. */
+  readonly fixedAddresses?: readonly NodeId[];
   /**
    * The connections that an `idle-drop` fault can drop, from `node` to `peers`. `staysIdle` says whether they all sit
    * idle for minutes in a fault-free run. Default: idle connections from the first server to all servers.

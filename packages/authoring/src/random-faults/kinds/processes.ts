@@ -41,8 +41,7 @@ export const PROCESSES: Generators = {
       const { endMicros, deployed = [{ nodes: cluster.servers, versions: [] }] } = cluster;
       if (deployed.length === 0) return [];
       const { nodes, versions } = random.pick(deployed);
-      // A Linux program looks up names in `/etc/hosts`, which never changes.
-      const hasHostsFile = cluster.nodeKinds?.some(({ isBlackBox }) => isBlackBox === true) === true;
+      const mayMove = !nodes.some((node) => cluster.fixedAddresses?.includes(node));
       // A correct program may need its full grace period, so grant as much of it as the run allows.
       const graceMicros = Math.min(USUAL_GRACE, Math.floor(endMicros / 2));
       const latest = Math.floor(((endMicros - graceMicros) * 3) / 4);
@@ -51,7 +50,7 @@ export const PROCESSES: Generators = {
           kind: 'deploy',
           nodes: random.chance(200_000) ? [random.pick(nodes)] : nodes,
           graceMicros,
-          ...(random.chance(500_000) && !hasHostsFile && { changesAddress: true }),
+          ...(random.chance(500_000) && mayMove && { changesAddress: true }),
           ...(versions.length > 0 && random.chance(700_000) && { version: random.pick(versions) }),
           at: at <= latest ? at : random.int(0, latest),
           until: endMicros,

@@ -45,6 +45,7 @@ static const struct entry LINKS[] = {
 static const char *const TEMPORARY_FOLDERS[] = {"/tmp", "/var/tmp", "/dev/shm"};
 
 uint32_t node_address;
+int hosts_changes;
 
 static struct utsname system_names = {"Linux", "", "6.1.0", "#1", ARCH_NAME};
 
@@ -83,6 +84,7 @@ void reset_machine(const char *description) {
   node_address = inet_addr(address);
   const char *line_end = strchr(description, '\n');
   write_file("/etc/hosts", line_end == NULL ? "" : line_end + 1);
+  hosts_changes = 0;
   write_file("/etc/hostname", system_names.nodename);
   write_file("/proc/self/maps", "\n");
   for (size_t i = 0; i < COUNT_OF(TEMPORARY_FOLDERS); i += 1) {
@@ -90,6 +92,11 @@ void reset_machine(const char *description) {
     remove_tree(real);
     require(mkdir(real, 0700) == 0, "create a folder");
   }
+}
+
+void set_hosts(const char *text) {
+  write_file("/etc/hosts", text);
+  hosts_changes += 1;
 }
 
 void refresh_invented_file(const char *path) {

@@ -9,10 +9,15 @@ enum { USER_ID = 1000 };
 /* The node's IPv4 address, in network byte order. */
 extern uint32_t node_address;
 
+/* How often /etc/hosts has changed since the boot. */
+extern int hosts_changes;
+
 void create_machine(void);
 
 /* Applies the REQUEST_BOOT payload and empties the temporary folders. */
 void reset_machine(const char *description);
+
+void set_hosts(const char *text);
 
 /* Updates a file that depends on the current process, before it is opened. */
 void refresh_invented_file(const char *path);

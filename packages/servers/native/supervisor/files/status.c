@@ -75,6 +75,8 @@ long on_newfstatat(int directory_fd, address_t name, address_t status, int flags
   /* Report each area as a separate device. InnoDB never syncs a log on the same device as /dev/shm. */
   shown.st_dev = makedev(DISK_MAJOR, path.area);
   shown.st_atime = shown.st_mtime = shown.st_ctime = FILE_SECONDS;
+  /* Go only reads /etc/hosts again if it looks modified. */
+  if (path.area == AREA_INVENTED) shown.st_mtime += hosts_changes;
   if (path.file == NULL) {
     describe_real_file(&path, &shown);
   } else {

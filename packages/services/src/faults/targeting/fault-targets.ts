@@ -12,6 +12,12 @@ export interface ReplicatedProgram {
   listReplaceable(group: string, cluster: Pick<Cluster, 'roster' | 'programs'>): readonly NodeId[];
 }
 
+/** A real server whose arguments, variables or files may contain IP addresses. */
+export interface ConfiguredProgram {
+  /** Returns the nodes whose address is in the group's configuration, so that a deploy mustn't change it. */
+  listFixedHosts(group: string, roster: Cluster['roster']): readonly string[];
+}
+
 const OBSERVED_KINDS: readonly FaultKind[] = [
   'deploy',
   'idle-drop',
@@ -77,10 +83,17 @@ export function findTrafficTargets(faults: FaultPlan, traffic: Traffic, cluster:
   const readers = own.filter((group) => traffic.timeZones[group]?.[0] !== undefined);
   return {
     deployed: cluster.deployedGroups(own),
+    fixedAddresses: findFixedAddresses(cluster),
     paths: faults.allows('idle-drop') ? findPaths(traffic, cluster) : [],
     dependencies: findDependencies(traffic, cluster),
     dateReaders: readers.flatMap((group) => cluster.roster.groups[group] ?? []),
   };
+}
+
+function findFixedAddresses({ programs, roster }: Cluster): NodeId[] {
+  return Object.entries(programs)
+    .flatMap(([group, program]) => (program as Partial<ConfiguredProgram>).listFixedHosts?.(group, roster) ?? [])
+    .map((name) => roster.names.indexOf(name));
 }
 
 /** Finds changes such as daylight saving time in the zones in use, so that a run can start just before one. */
