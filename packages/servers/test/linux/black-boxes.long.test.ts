@@ -189,6 +189,11 @@ it('warns of lost temporary files only after a restart, and only if the data dir
   expect((await run(scenarioOf('server', 'has-pid-file', [kill]))).remarks).toEqual([]);
 });
 
+it('refuses bit rot that makes a sector unreadable', async () => {
+  const rot: Fault = { kind: 'bit-rot', node: 'server', failsReads: true, at: SECOND };
+  await expect(run(scenarioOf('server', 'none', [rot]))).rejects.toThrow('failsReads is set, but server is a Linux');
+});
+
 it('refuses a history that the client has buffered', async () => {
   await expect(run(scenarioOf('server', 'no-flush', []))).rejects.toThrow('Flush the output after each line');
 });

@@ -61,6 +61,13 @@ const bitRot: FaultDefinition<BitRotFault> = {
   ],
   damagesDurable: true,
   impairs: ({ node }) => [node],
+  problem({ node: target, failsReads }, { nodes }) {
+    const named = nodes.filter(({ id, name }) => id === target || name === target);
+    // A role could resolve to any node.
+    const node = (named.length > 0 ? named : nodes).find(({ nodeKind }) => nodeKind.isBlackBox === true);
+    if (failsReads !== true || node === undefined) return undefined;
+    return `failsReads is set, but ${node.name} is a Linux program: use a 'disk-errors' fault to fail its reads`;
+  },
   begin(fault, nodes, world) {
     const damage = fault.failsReads === true ? loseSector : flipBit;
     for (const { disk, name } of nodes) {
