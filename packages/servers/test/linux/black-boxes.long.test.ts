@@ -26,6 +26,7 @@ type Faults = NonNullable<ScenarioOptions<any, any>['faults']>;
 
 const SOURCE = new URL('register.py', import.meta.url);
 const PARTITION: Fault = { kind: 'partition', groups: [[0], [1]], at: SECOND / 2, until: 3 * SECOND };
+const IDLE_DROP: Fault = { kind: 'idle-drop', nodes: [1], peers: [0], idleMicros: SECOND / 2, at: SECOND };
 
 beforeEach(needPython);
 
@@ -130,11 +131,14 @@ it.each<[string, string, string, number, Fault[]?]>([
 });
 
 /** A subscriber and its publisher, whose connection stays idle. */
-function subscription(mode: string, faults: Faults): Scenario {
+function subscriptionNodes(mode: string) {
   const program = (role: string) =>
     linuxServer({ ...pythonProgram(new URL('keep-alive.py', import.meta.url), role, mode), port: 7000 });
-  const nodes = { publisher: program('publisher'), subscriber: program('subscriber') };
-  return defineScenario({ name: 'keep-alive', nodes, faults, duration: '20s' });
+  return { publisher: program('publisher'), subscriber: program('subscriber') };
+}
+
+function subscription(mode: string, faults: Faults): Scenario {
+  return defineScenario({ name: 'keep-alive', nodes: subscriptionNodes(mode), faults, duration: '20s' });
 }
 
 it.each([
@@ -144,11 +148,21 @@ it.each([
   ['times out if it sends data with TCP_USER_TIMEOUT', 'user-timeout', 7],
   ['hangs if keepalive is turned off again', 'turned-off', undefined],
 ])('a dropped connection %s', async (_claim, mode, seconds) => {
-  const drop: Fault = { kind: 'idle-drop', nodes: [1], peers: [0], idleMicros: SECOND / 2, at: SECOND };
-  const exits = (await run(subscription(mode, [drop]))).violations;
+  const exits = (await run(subscription(mode, [IDLE_DROP]))).violations;
   expect(exits.map(({ seen, atMicros }) => [/exits with code 5/.test(seen), Math.floor(atMicros / SECOND)])).toEqual(
     seconds === undefined ? [] : [[true, seconds]],
   );
+});
+
+it("waits for the 150 seconds that Go's keepalive takes, even in a busy system", async () => {
+  const busy = nodeProcess(path.join(writeFiles({ 'busy.mjs': 'setInterval(() => {}, 10);' }), 'busy.mjs'));
+  const scenario = defineScenario({
+    name: 'like-go',
+    nodes: { ...subscriptionNodes('like-go'), busy },
+    faults: [IDLE_DROP],
+    checks: [eventually('the subscriber notices', ({ subscriber }) => !subscriber.isUp)],
+  });
+  expect((await run(scenario)).verdict).toBe('pass');
 });
 
 it.each([

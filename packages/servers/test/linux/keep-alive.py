@@ -1,5 +1,5 @@
 """A publisher that never sends anything, and its subscriber. The first argument names the role, and the second says
-which of them turns on which timeout. That one exits with 5 once its connection has timed out."""
+which of them turns on which timeout. That one exits once its connection has timed out."""
 import socket
 import sys
 import time
@@ -7,9 +7,9 @@ import time
 role, mode = sys.argv[1:]
 
 
-def keep_alive(own):
+def keep_alive(own, idle=3, interval=2, count=2):
     own.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
-    for option, value in (socket.TCP_KEEPIDLE, 3), (socket.TCP_KEEPINTVL, 2), (socket.TCP_KEEPCNT, 2):
+    for option, value in (socket.TCP_KEEPIDLE, idle), (socket.TCP_KEEPINTVL, interval), (socket.TCP_KEEPCNT, count):
         own.setsockopt(socket.IPPROTO_TCP, option, value)
 
 
@@ -26,6 +26,8 @@ else:
     connection.connect(('publisher', 7000))
     if mode in ('after-connect', 'turned-off'):
         keep_alive(connection)
+    if mode == 'like-go':
+        keep_alive(connection, 15, 15, 9)
     if mode == 'turned-off':
         connection.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 0)
     if mode == 'user-timeout':
@@ -35,5 +37,5 @@ else:
 try:
     connection.recv(1)
 except TimeoutError:
-    sys.exit(5)
+    sys.exit(0 if mode == 'like-go' else 5)
 time.sleep(1000)
