@@ -61,15 +61,15 @@ static int open_port(int type, int port) {
   return fd;
 }
 
+/* Don't keep the result, because a deploy can give the node a new address. */
 static struct sockaddr_in look_up(int node, int port) {
   struct in_addr host = *(struct in_addr *)gethostbyname((char[]){'n', '0' + node, 0})->h_addr;
   return (struct sockaddr_in){.sin_family = AF_INET, .sin_port = htons(port), .sin_addr = host};
 }
 
 static void post(int node, Message message) {
-  static struct sockaddr_in known[4];
-  if (!known[node].sin_family) known[node] = look_up(node, UDP_PORT);
-  sendto(udp, &message, sizeof message, 0, (struct sockaddr *)&known[node], sizeof known[node]);
+  struct sockaddr_in address = look_up(node, UDP_PORT);
+  sendto(udp, &message, sizeof message, 0, (struct sockaddr *)&address, sizeof address);
 }
 
 static void post_as(int type, int node, Message message) {
@@ -229,7 +229,6 @@ static void *subscribe(void *unused) {
   for (;; usleep(TICK_MILLIS * 1000)) {
     int fd = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK, 0);
     setsockopt(fd, SOL_SOCKET, SO_RCVBUF, &(int){SOCKET_BUFFER_BYTES}, sizeof(int));
-    /* A deploy can give the publisher a new address. */
     struct sockaddr_in address = look_up(PUBLISHER, FEED_PORT);
     connect(fd, (struct sockaddr *)&address, sizeof address);
     bool is_connected = is_ready(fd, POLLOUT, 2000);
