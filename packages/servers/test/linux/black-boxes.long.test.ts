@@ -138,7 +138,7 @@ function subscriptionNodes(mode: string) {
 }
 
 function subscription(mode: string, faults: Faults): Scenario {
-  return defineScenario({ name: 'keep-alive', nodes: subscriptionNodes(mode), faults, duration: '20s' });
+  return defineScenario<any>({ name: 'keep-alive', nodes: subscriptionNodes(mode), faults, duration: '20s' });
 }
 
 it.each([
@@ -177,7 +177,7 @@ it.each([
 function withPeer(faults: Faults, options?: Partial<LinuxServerOptions>): Scenario {
   const program = { ...pythonProgram(new URL('new-address.py', import.meta.url)), port: 7000 };
   const nodes = { watcher: linuxServer({ ...program, ...options }), peer: linuxServer(program) };
-  return defineScenario({ name: 'new-address', nodes, faults, duration: '10s' });
+  return defineScenario<any>({ name: 'new-address', nodes, faults, duration: '10s' });
 }
 
 it("finds a peer's new address at its next lookup after a deploy", async () => {
