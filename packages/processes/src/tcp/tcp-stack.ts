@@ -1,11 +1,11 @@
 /** A process's TCP stack: its connections and listening ports. */
 import {
   IDLE_LIMITS,
-  type Host,
   type IdleConnections,
   type Micros,
   type NodeId,
   type RuntimeProbe,
+  type TimerId,
   type Typed,
 } from '@barksim/sim-core';
 import { otherSide, replyWithoutConnection, type Port, type Segment, type Side, type Syn } from './segment.ts';
@@ -22,6 +22,11 @@ export interface TcpTimer extends Typed {
   readonly type: 'tcp';
   readonly connection: string;
   readonly purpose: ConnectionTimer;
+}
+
+export interface TcpTimers {
+  after(delay: Micros, timer: TcpTimer): TimerId;
+  cancelTimer(id: TimerId): void;
 }
 
 interface Listener {
@@ -53,13 +58,15 @@ export interface TcpOwner {
   readonly sendBufferBytes: number;
   randomUint32(): number;
   send(to: NodeId, segment: Segment): void;
-  use<Result>(call: (host: Host) => Result): Result;
+  use<Result>(call: (timers: TcpTimers) => Result): Result;
   enter(body: () => void): void;
   note(text: () => string): void;
 }
 
 export class TcpStack {
   readonly owner: TcpOwner;
+  /** The longest that any connection has been prepared to probe a silent peer. */
+  longestProbingMicros: Micros = 0;
   readonly #listeners = new Map<Port, Listener>();
   readonly #connections = new Map<string, TcpConnection>();
   /** The peers of connections that sat idle for a long time and have since closed. */
@@ -187,14 +194,6 @@ export class TcpStack {
     this.#connections.get(connection)?.onTimer(purpose);
   }
 
-  /** Closes all connections, as the operating system does when a process exits. */
-  closeAll(host: Host): void {
-    for (const connection of this.#connections.values()) {
-      for (const segment of connection.abandon()) host.send(connection.endpoints.peer, segment);
-    }
-    this.#connections.clear();
-  }
-
   breakNextTransfer(how: 'close' | 'reset'): void {
     this.#nextBreak = how;
   }
@@ -233,6 +232,10 @@ export class TcpStack {
       ? `its data does not reach ${hostNames[peer]}`
       : `data from ${hostNames[peer]} does not arrive`;
     this.owner.note(() => `${what}, because the NAT has forgotten the connection`);
+  }
+
+  noteProbing(micros: Micros): void {
+    this.longestProbingMicros = Math.max(this.longestProbingMicros, micros);
   }
 
   get nowMicros(): Micros {

@@ -1,6 +1,6 @@
 /** Encodes requests to the supervisor and decodes its replies. This must match `native/supervisor/protocol.h`. */
-import type { FileCall } from '@barksim/processes';
-import { HOUR, MINUTE, type Micros, type UnsyncedChange } from '@barksim/sim-core';
+import type { FileCall, TcpTimeouts } from '@barksim/processes';
+import { HOUR, MILLISECOND, MINUTE, SECOND, type Micros, type UnsyncedChange } from '@barksim/sim-core';
 import { KEPT, ONLY_LENGTH, type ChangeFate } from '@barksim/sim-core/internal';
 import { readInt32 } from '@barksim/wire';
 import type { Datagram, Endpoint } from './relay-contract.ts';
@@ -22,6 +22,7 @@ const OPERATIONS = [
   'flip-bit',
   'repair',
   'acknowledge',
+  'set-hosts',
 ] as const;
 /** The types of records in a reply, in the order of `enum record_kind` in protocol.h. */
 const RECORD_KINDS = [
@@ -52,6 +53,7 @@ const RECORD_KINDS = [
   'call-ended',
   'flipped',
   'filling',
+  'timeouts',
 ] as const;
 const REQUEST_BYTES = 48;
 const RECORD_BYTES = 16;
@@ -78,7 +80,7 @@ export interface ServerRequest extends ServerClock {
    * connection, or to the main process if this is omitted.
    */
   readonly connection?: number | undefined;
-  /** The seed for `boot` or `flip-bit`, the signal number, or the port for `datagram`. */
+  /** The seed for `boot` or `flip-bit`, the signal number, the errno for `close`, or the port for `datagram`. */
   readonly argument?: number | undefined;
   /** The payload, as a Latin-1 string. */
   readonly bytes?: string | undefined;
@@ -147,6 +149,8 @@ export interface ServerReply {
   resets?: true;
   /** The connections whose send buffer is filling up. Each needs an `acknowledge` request. */
   filling?: number[];
+  /** The connections whose keepalive or user timeout has changed, in order. */
+  timeouts?: (TcpTimeouts & { readonly connection: number })[];
   /** The TCP ports that the server started listening on. */
   listens?: number[];
   /** The UDP ports that the server bound. */
@@ -191,8 +195,13 @@ export interface Identity {
 
 /** Encodes the payload for a `boot` request. */
 export function encodeIdentity({ name, addresses }: Identity): string {
+  return `${addresses[name]} ${name}\n${encodeHosts(addresses)}`;
+}
+
+/** Returns the contents of `/etc/hosts`, which is the payload for a `set-hosts` request. */
+export function encodeHosts(addresses: Identity['addresses']): string {
   const hosts = Object.entries(addresses).map(([host, address]) => `${address} ${host}\n`);
-  return `${addresses[name]} ${name}\n127.0.0.1 localhost\n${hosts.join('')}`;
+  return `127.0.0.1 localhost\n${hosts.join('')}`;
 }
 
 /** Encodes the payload for an `open` request. */
@@ -265,6 +274,7 @@ export function addRecord(reply: ServerReply, { kind, value, bytes }: Supervisor
   else if (kind === 'synced') reply.hasSynced = true;
   else if (kind === 'resets') reply.resets = true;
   else if (kind === 'filling') (reply.filling ??= []).push(value);
+  else if (kind === 'timeouts') (reply.timeouts ??= []).push({ connection: value, ...decodeTimeouts(bytes) });
   else if (kind === 'listens') (reply.listens ??= []).push(value);
   else if (kind === 'receives') (reply.receives ??= []).push(value);
   else if (kind === 'listens-locally') (reply.listensLocally ??= []).push(value);
@@ -301,6 +311,11 @@ export function isValidReply(reply: ServerReply): boolean {
   const isText = (value: unknown): boolean => typeof value === 'string';
   const isPort = (port: number): boolean => port === (port & 0xffff);
   const isEndpoint = ({ address, port }: Endpoint): boolean => isText(address) && isPort(port);
+  const isPositive = (value: number): boolean => Number.isSafeInteger(value) && value > 0;
+  const areTimeouts = ({ keepAlive, userMicros = 1 }: TcpTimeouts): boolean =>
+    isPositive(userMicros) &&
+    (keepAlive === undefined ||
+      [keepAlive.idleMicros, keepAlive.intervalMicros, keepAlive.maxProbes].every(isPositive));
   const isChange = (change: UnsyncedChange): boolean => {
     if (change.type === 'entry')
       return [change.from, change.to].every((name) => name === null || isText(name)) && change.from !== change.to;
@@ -314,6 +329,7 @@ export function isValidReply(reply: ServerReply): boolean {
     datagrams.every(({ port, peer, bytes }) => isPort(port) && isEndpoint(peer) && isText(bytes)) &&
     connects.every(({ connection, peer }) => Number.isInteger(connection) && isEndpoint(peer)) &&
     (reply.filling ?? []).every(Number.isInteger) &&
+    (reply.timeouts ?? []).every(areTimeouts) &&
     refusedCalls.every(isText) &&
     stalls.every(({ call, micros }) => isText(call) && Number.isInteger(micros)) &&
     isText(reply.printed ?? '') &&
@@ -334,6 +350,19 @@ function outputOf({ outputs }: ServerReply, connection: number): ServerOutput {
 function decodeEndpoint(text: string): Endpoint {
   const [address, port] = text.split(' ');
   return { address: address!, port: Number(port) };
+}
+
+function decodeTimeouts(text: string): TcpTimeouts {
+  const [isOn, idleSeconds = 0, intervalSeconds = 0, count = 0, userMillis = 0] = text.split(' ').map(Number);
+  const idleMicros = idleSeconds * SECOND;
+  const intervalMicros = intervalSeconds * SECOND;
+  const userMicros = userMillis * MILLISECOND;
+  // As in tcp(7), a user timeout overrides the number of probes.
+  const maxProbes = userMicros === 0 ? count : Math.max(1, Math.ceil((userMicros - idleMicros) / intervalMicros));
+  return {
+    ...(isOn === 1 && { keepAlive: { idleMicros, intervalMicros, maxProbes } }),
+    ...(userMicros > 0 && { userMicros }),
+  };
 }
 
 function decodeDatagram(text: string, port: number): Datagram {

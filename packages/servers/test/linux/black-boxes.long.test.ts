@@ -13,17 +13,20 @@ import {
   failureOf,
   runSeed,
   SECOND,
+  SeededStreams,
   type Fault,
   type Scenario,
   type Trigger,
 } from '@barksim/sim-core';
-import { linuxClient, linuxServer } from '../../src/index.ts';
+import { linuxClient, linuxServer, type LinuxServerOptions } from '../../src/index.ts';
 import { needPython, pythonProgram } from '../python-program.ts';
 import { writeFiles } from '../write-files.ts';
 
 type Faults = NonNullable<ScenarioOptions<any, any>['faults']>;
 
 const SOURCE = new URL('register.py', import.meta.url);
+const PARTITION: Fault = { kind: 'partition', groups: [[0], [1]], at: SECOND / 2, until: 3 * SECOND };
+const IDLE_DROP: Fault = { kind: 'idle-drop', nodes: [1], peers: [0], idleMicros: SECOND / 2, at: SECOND };
 
 beforeEach(needPython);
 
@@ -41,6 +44,12 @@ function scenarioOf(role: string, mistake: string, faults: Faults = 'common'): S
 }
 
 const run = (scenario: Scenario, seed = 0) => callFromEventLoop(() => runSeed(scenario, String(seed)));
+
+/** Returns the random faults of many seeds. Only the first seed runs. */
+async function drawFaults(scenario: Scenario): Promise<Fault[]> {
+  await run(scenario);
+  return Array.from({ length: 200 }, (_, seed) => scenario.draw(new SeededStreams(String(seed))).faults).flat();
+}
 
 it('finds a reply sent before its sync with random faults, and shows the cause from the log', async () => {
   // A failed sync would expose the bug too, but this story is about a power loss.
@@ -94,12 +103,13 @@ it('delivers a reply after a half-close, and fails writes to a peer that is gone
   expect(atMicros).toBeGreaterThan(4 * SECOND);
 });
 
-it.each([
+it.each<[string, string, string, number, Fault[]?]>([
   ['accepts part of a write, and then nothing, until the peer has caught up', 'fills', 'resume', 35_000],
   ['blocks a writer until the peer reads, and is delivered after the exit', 'blocks', 'resume', 1_000_000],
+  ['is delivered after an exit during a partition', 'waits', 'resume', 100_000, [PARTITION]],
   ['wakes a blocked writer when the peer goes away', 'fails', 'destroy', 0],
   ['wakes a blocked writer whose peer had already closed', 'fails-late', 'destroy', 0],
-])('a full send buffer %s', async (_claim, mode, action, bytes) => {
+])('a send buffer %s', async (_claim, mode, action, bytes, faults = []) => {
   const client = `
     import net from 'node:net';
     let count = 0;
@@ -113,11 +123,72 @@ it.each([
       server: linuxServer({ ...pythonProgram(new URL('send-buffer.py', import.meta.url), mode), port: 7000 }),
       client: nodeProcess(path.join(writeFiles({ 'client.mjs': client }), 'client.mjs')),
     },
-    faults: [],
+    faults,
     duration: '10s',
     checks: [eventually('the server exits', ({ server }) => !server.isUp)],
   });
   expect((await run(scenario)).violations).toEqual([]);
+});
+
+/** A subscriber and its publisher, whose connection stays idle. */
+function subscriptionNodes(mode: string) {
+  const program = (role: string) =>
+    linuxServer({ ...pythonProgram(new URL('keep-alive.py', import.meta.url), role, mode), port: 7000 });
+  return { publisher: program('publisher'), subscriber: program('subscriber') };
+}
+
+function subscription(mode: string, faults: Faults): Scenario {
+  return defineScenario<any>({ name: 'keep-alive', nodes: subscriptionNodes(mode), faults, duration: '20s' });
+}
+
+it.each([
+  ['times out if keepalive is turned on before it connects', 'before-connect', 7],
+  ['times out if keepalive is turned on after it connects', 'after-connect', 7],
+  ['times out if it inherits keepalive from its listener', 'listener', 7],
+  ['times out if it sends data with TCP_USER_TIMEOUT', 'user-timeout', 7],
+  ['hangs if keepalive is turned off again', 'turned-off', undefined],
+])('a dropped connection %s', async (_claim, mode, seconds) => {
+  const exits = (await run(subscription(mode, [IDLE_DROP]))).violations;
+  expect(exits.map(({ seen, atMicros }) => [/exits with code 5/.test(seen), Math.floor(atMicros / SECOND)])).toEqual(
+    seconds === undefined ? [] : [[true, seconds]],
+  );
+});
+
+it("waits for the 150 seconds that Go's keepalive takes, even in a busy system", async () => {
+  const busy = nodeProcess(path.join(writeFiles({ 'busy.mjs': 'setInterval(() => {}, 10);' }), 'busy.mjs'));
+  const scenario = defineScenario({
+    name: 'like-go',
+    nodes: { ...subscriptionNodes('like-go'), busy },
+    faults: [IDLE_DROP],
+    checks: [eventually('the subscriber notices', ({ subscriber }) => !subscriber.isUp)],
+  });
+  expect((await run(scenario)).verdict).toBe('pass');
+});
+
+it.each([
+  ['none', ['dead-connection', 'idle-drop']],
+  ['after-connect', ['dead-connection']],
+])('drops connections at random, but only finds them idle without keepalive: %s', async (mode, expected) => {
+  const scenario = subscription(mode, 'common');
+  const kinds = (await drawFaults(scenario)).map(({ kind }) => kind);
+  expect(['dead-connection', 'idle-drop'].filter((kind) => kinds.includes(kind as never))).toEqual(expected);
+});
+
+function withPeer(faults: Faults, options?: Partial<LinuxServerOptions>): Scenario {
+  const program = { ...pythonProgram(new URL('new-address.py', import.meta.url)), port: 7000 };
+  const nodes = { watcher: linuxServer({ ...program, ...options }), peer: linuxServer(program) };
+  return defineScenario<any>({ name: 'new-address', nodes, faults, duration: '10s' });
+}
+
+it("finds a peer's new address at its next lookup after a deploy", async () => {
+  const deploy: Fault = { kind: 'deploy', nodes: ['peer'], changesAddress: true, at: SECOND, until: 5 * SECOND };
+  expect((await run(withPeer([deploy]))).violations[0]?.seen).toContain('watcher exits with code 5');
+});
+
+it('changes addresses in random deploys, except for one that a program is configured with', async () => {
+  const faults = await drawFaults(withPeer('common', { env: ({ addresses }) => ({ PEER: addresses['peer']! }) }));
+  const moved = faults.flatMap((fault) => (fault.kind === 'deploy' && fault.changesAddress ? fault.nodes : []));
+  expect(new Set(moved)).toEqual(new Set([0]));
 });
 
 it('warns of lost temporary files only after a restart, and only if the data directory is unused', async () => {
@@ -130,6 +201,11 @@ it('warns of lost temporary files only after a restart, and only if the data dir
   ]);
   expect((await run(scenarioOf('server', 'uses-tmp', []))).remarks).toEqual([]);
   expect((await run(scenarioOf('server', 'has-pid-file', [kill]))).remarks).toEqual([]);
+});
+
+it('refuses bit rot that makes a sector unreadable', async () => {
+  const rot: Fault = { kind: 'bit-rot', node: 'server', failsReads: true, at: SECOND };
+  await expect(run(scenarioOf('server', 'none', [rot]))).rejects.toThrow('failsReads is set, but server is a Linux');
 });
 
 it('refuses a history that the client has buffered', async () => {
