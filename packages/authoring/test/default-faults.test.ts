@@ -177,6 +177,17 @@ it.each<[Options, string]>([
   expect(scenario.describeUntried!({})).toContain(expected);
 });
 
+it.each([
+  ['fail', 'power losses, kills, pauses,'],
+  ['kill', 'power losses, pauses,'],
+  ['crash', 'kills, pauses,'],
+] as const)('after a call fault with the action %s, a pass has not tried %s', (action, untried) => {
+  const scenario = scenarioOf();
+  const faults: Fault[] = [{ kind: 'call-fault', nodes: [0], action, at: 0, until: SECOND }];
+  const { coverage } = runSeed(scenario, '0', { plan: { settings: null, faults } });
+  expect(scenario.describeUntried!(coverage)).toMatch(new RegExp(`^${untried}`));
+});
+
 it.each<[Options, Partial<Fault>, string | undefined]>([
   [{}, { kind: 'clock-step', stepMicros: SECOND }, "faults: { atMost: { clockSkew: '250ms' } }"],
   [{}, { kind: 'clock-drift', driftPpm: -80_000 }, 'faults: { atMost: { clockDriftPpm: 200 } }'],

@@ -4,8 +4,6 @@ import { DEFAULT_FAULTS, type DefaultFault } from './default-faults.ts';
 import type { FaultPlan } from './fault-plan.ts';
 import { explainFutility, isMeaningful, type ProfiledScenario } from './fault-uses.ts';
 
-/** A `call-fault` can stop a node in these ways too. */
-const CALL_ACTIONS: readonly FaultKind[] = ['crash', 'kill', 'pause'];
 /** The bounds that reports suggest: a generous one for NTP, and the one that Spanner assumes for quartz. */
 const SUGGESTED = { skewMillis: 250, driftPpm: 200 };
 
@@ -16,13 +14,12 @@ export function describeUntried(
   profiled: ProfiledScenario | undefined,
   coverage: Counts,
 ): string | undefined {
-  const wasTried = (kind: string): boolean => `effect/${kind}` in coverage;
+  const wasTried = (kind: string): boolean => `effect/${kind}` in coverage || `call-fault/${kind}` in coverage;
   const wordsByReason = new Map<string, string[]>();
   const add = (reason: string, words: string) =>
     wordsByReason.set(reason, [...(wordsByReason.get(reason) ?? []), words]);
   for (const { kind, words } of DEFAULT_FAULTS) {
-    const mayHaveHitCall = CALL_ACTIONS.includes(kind) && allowed.draws(kind) && wasTried('call-fault');
-    if (words === undefined || wasTried(kind) || mayHaveHitCall || !isMeaningful(kind, nodes)) continue;
+    if (words === undefined || wasTried(kind) || !isMeaningful(kind, nodes)) continue;
     const isVetoed = allowed.limitsImpairment && `unfired/${kind}` in coverage;
     add(isVetoed ? 'limited by `faults.atMost`' : explainUntried(kind, allowed, profiled), words);
   }

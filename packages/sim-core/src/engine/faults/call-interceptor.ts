@@ -215,6 +215,7 @@ export class CallInterceptor {
     const fault = this.#faultAt(position);
     this.#recordHit(position, node, call);
     this.#addEffect({ position, node: node.id });
+    this.#world.results.tally.sometimes(`call-fault/${fault.action}`);
     if (fault.action === 'pause') return pauseNode(node);
     const stop = new StopSignal(lossOf(fault));
     // A process's runtime keeps the signal from its program.
@@ -244,6 +245,7 @@ export class CallInterceptor {
     if (effect === undefined) return;
     this.#endEffect(effect);
     if (effect.holdsSyncs !== true) return;
+    this.#world.results.tally.sometimes('call-fault/crash');
     beginOutage(this.#world.nodes[effect.node]!, lossOf(this.#faultAt(effect.position)), this.#world);
     this.#addEffect({ position: effect.position, node: effect.node });
   }
