@@ -79,8 +79,7 @@ export default defineScenario({
   name: 'lamport-mutex',
   duration: '5s',
   nodes: { worker: [4, worker()] },
-  network: { fifo: true },
-  faults: ['slow-link', 'pause'],
+  faults: { kinds: ['slow-link', 'pause'], orderedMessages: true },
   checks: [
     always('one worker is inside', ({ worker }) => {
       const inside = worker.filter(({ state }) => state.isInside);

@@ -95,7 +95,7 @@ export default defineScenario({
   name: 'primary-backup',
   duration: '5s',
   nodes: { monitor, server: [2, createServer()], client: [3, client] },
-  network: { fifo: true },
+  faults: { orderedMessages: true },
   checks: [linearizable(), progress({ within: '1s' })],
   bugs: { 'obeys-old-primary': { server: createServer(() => true) } },
 });

@@ -51,6 +51,7 @@ const FAULTS = s.object<FaultOptions>({
     ),
   }),
   orderedWrites: s.trueOrFalse,
+  orderedMessages: s.trueOrFalse,
   timeouts: s.listOf(DURATION, "a list, such as ['150ms']"),
   until: s.orFunction(s.orNull(DURATION)),
   budget: s.orFunction(s.anObject('{ limits: [ … ] }')),
@@ -160,8 +161,10 @@ const DRAWN_RUN = s.object<DrawnRun<unknown>>(
 );
 
 const LINK = s.object(LINK_OPTIONS);
+const { fifo: _fifo, ...NETWORK_OPTIONS } = LINK_OPTIONS;
+const NETWORK = s.object(NETWORK_OPTIONS, { hints: new Map([['fifo', '`faults: { orderedMessages: true }`']]) });
 const RUN_OPTIONS = s.object({
-  network: s.byValue((network) => (network?.defaults ? s.object({ defaults: LINK, links: LIST }) : LINK)),
+  network: s.byValue((network) => (network?.defaults ? s.object({ defaults: LINK, links: LIST }) : NETWORK)),
   disk: DISK_OPTIONS,
   'faults.budget': s.fields({ limits: LIST }, { losesLastCopy: s.callable(), allows: s.callable() }),
 });

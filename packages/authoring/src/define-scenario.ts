@@ -139,7 +139,7 @@ function describe(definition: Definition): Scenario {
       roles: Object.keys(roles),
     },
     describeUntried: (coverage) => findUntried(definition, coverage),
-    describeAssumptions: (plan) => describeAssumptions(faults, plan.faults),
+    describeAssumptions: (plan, needsReordering) => describeAssumptions(faults, plan.faults, needsReordering),
     prepare: () => sample().cluster.prepare(),
     learning,
     draw: (streams, purpose = ALL_CHECKS) => callOptions(locate, () => drawPlan(definition, streams, purpose)),

@@ -5,6 +5,7 @@ import {
   QUIET_LINK,
   SECOND,
   SeededStreams,
+  withOrderedMessages,
   type DrawPurpose,
   type Harms,
   type Micros,
@@ -221,7 +222,8 @@ export class Definition {
 
   networkFor({ settings }: Plan): NetworkOptions {
     const network = forRun(this.options.network ?? {}, settings);
-    return 'defaults' in network ? network : { defaults: { ...QUIET_LINK, ...network } };
+    const options = 'defaults' in network ? network : { defaults: { ...QUIET_LINK, ...network } };
+    return this.faultOptions.orderedMessages === true ? withOrderedMessages(options) : options;
   }
 
   /**

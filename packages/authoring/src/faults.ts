@@ -41,6 +41,11 @@ export interface FaultOptions<Name extends string = string, Views = any, Setting
    * the oldest unsynced writes, and saving a directory change also saves all earlier ones. Default: false.
    */
   readonly orderedWrites?: boolean;
+  /**
+   * Declares that messages from one node to another arrive in the order in which they were sent. They can still be lost
+   * or duplicated. Default: false.
+   */
+  readonly orderedMessages?: boolean;
   /** The protocol's timeouts, which are used to choose fault durations. Default: measured in a run without faults. */
   readonly timeouts?: readonly Duration[];
   /** The time by which all faults have ended, or null if they never end. Default: 60% of the way through the run. */

@@ -30,7 +30,7 @@ export interface ScenarioOptions<G extends Groups, Settings> extends AddedOption
   /** The nodes by group: a program, or `[count, program]`. */
   readonly nodes: G | ((settings: Settings) => G);
   /** Options for all network links, or `{ defaults, links }`. Default: a healthy local network. */
-  readonly network?: PerRun<Partial<LinkOptions> | NetworkOptions, NoInfer<Settings>>;
+  readonly network?: PerRun<Partial<Omit<LinkOptions, 'fifo'>> | NetworkOptions, NoInfer<Settings>>;
   /**
    * Maps `localhost` ports to nodes, such as `{ 5001: 'n1', 5002: 'n2' }`. Connections to these ports go over the
    * simulated network. On all other ports, `localhost` is the process's own node.

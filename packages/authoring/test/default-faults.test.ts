@@ -118,11 +118,14 @@ describe('a declared assumption', () => {
     const scenario = scenarioOf({
       nodes: { server: [3, counter] },
       duration: '2s',
-      network: { fifo: true },
-      faults: { except: ['clock-reset'] },
+      faults: { except: ['clock-reset'], orderedMessages: true },
       checks: [always('ordered', ({ server }: any) => server.every(({ state }: any) => state.isOrdered))],
     });
     for (let seed = 0; seed < 100; seed += 1) expect(runSeed(scenario, String(seed)).violations).toEqual([]);
+  });
+
+  it('on ordered messages belongs in `faults`', () => {
+    expect(() => scenarioOf({ network: { fifo: true } as never })).toThrow('faults: { orderedMessages: true }');
   });
 
   it('is refused if no fault would test it', () => {
@@ -168,7 +171,7 @@ function isUp(node: { readonly isUp: boolean }): boolean {
 it.each<[Options, string]>([
   [{ faults: { except: ['crash'] } }, 'clocks that start over at a reboot (they need `crash`)'],
   [{}, 'a server that never returns (set `faults.atMost.lost`)'],
-  [{ network: { fifo: true } }, 'reordering, very late messages (`network.fifo` is set)'],
+  [{ faults: { orderedMessages: true } }, 'reordering, very late messages (`orderedMessages` is set)'],
   [{ faults: { except: ['duplication'] } }, 'duplicates (excluded in `faults`)'],
   [{ faults: ['crash'] }, 'power losses (run more seeds); kills, pauses,'],
 ])('a pass with %o says what it did not try: %s', (options, expected) => {
@@ -192,10 +195,15 @@ it.each<[Options, Partial<Fault>, string | undefined]>([
   [{}, { kind: 'clock-step', stepMicros: SECOND }, "faults: { atMost: { clockSkew: '250ms' } }"],
   [{}, { kind: 'clock-drift', driftPpm: -80_000 }, 'faults: { atMost: { clockDriftPpm: 200 } }'],
   [{ faults: { atMost: { clockSkew: '1s' } } }, { kind: 'clock-step', stepMicros: SECOND }, 'stay within your'],
-  [{}, { kind: 'late-delivery' }, 'network: { fifo: true }'],
+  [{}, { kind: 'duplication' }, "faults: { except: ['duplication'] }"],
   [{}, { kind: 'crash' }, undefined],
   [{ faults: ['duplication'] }, { kind: 'duplication' }, undefined],
 ])('with %o, a failure that needs %o suggests %s', (options, fault, option) => {
-  const lines = scenarioOf(options).describeAssumptions!({ settings: null, faults: [fault as Fault] });
+  const lines = scenarioOf(options).describeAssumptions!({ settings: null, faults: [fault as Fault] }, () => false);
   expect(lines.slice(-1)).toEqual(option === undefined ? [] : [expect.stringContaining(option)]);
+});
+
+it('a failure that needs reordering suggests ordered messages, whatever its faults are', () => {
+  const lines = scenarioOf().describeAssumptions!({ settings: null, faults: [] }, () => true);
+  expect(lines.at(-1)).toBe('faults: { orderedMessages: true }');
 });

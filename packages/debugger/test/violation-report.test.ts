@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { failureOf, runSeed } from '@barksim/sim-core';
+import { failureOf, QUIET_LINK, runSeed, type NodeProgram, type Scenario } from '@barksim/sim-core';
 import { describeFailure } from '../src/report/violation-report.ts';
 import { withStory } from '../src/story/build-story.ts';
 import { relayScenario } from './support/relay-scenario.ts';
@@ -58,5 +58,41 @@ describe('a violation report', () => {
     const report = describeFailure(failure, 'barksim replay', { style });
     expect(report).toContain('<Violated:> *relay/modest*');
     expect(report).toContain('<violation of relay/modest>');
+  });
+});
+
+describe('a shrunk failure', () => {
+  function needsReordering(holds: (values: number[]) => boolean): boolean {
+    const program: NodeProgram<number[], { type: 'number'; value: number }, never, undefined> = {
+      kind: 'numbers',
+      messageTypes: ['number'],
+      timerTypes: [],
+      start(host) {
+        if (host.id === 0) for (let value = 0; value < 10; value += 1) host.send(1, { type: 'number', value });
+        return [];
+      },
+      onTimer() {},
+      onMessage(values, { value }) {
+        if (values.push(value) === 10 && !holds(values)) throw new Error('wrong numbers');
+      },
+    };
+    const nodes = ['n1', 'n2'].map((name) => ({ name, program, options: undefined }));
+    const numbers: Scenario = {
+      ...scenario,
+      draw: () => ({ settings: {}, faults: [] }),
+      build: (plan) => ({ disk: scenario.build(plan).disk, nodes, network: { defaults: QUIET_LINK } }),
+      describeAssumptions: (_plan, isReordered) => (isReordered() ? ['messages arrive in order'] : []),
+    };
+    const found = failureOf(numbers, runSeed(numbers, '0'))!;
+    const report = describeFailure(withStory(numbers, { ...found, foundIn: { events: 900 } }), undefined);
+    return report.includes('messages arrive in order');
+  }
+
+  it('can need reordering without any fault', () => {
+    expect(needsReordering((values) => values.every((value, at) => value === at))).toBe(true);
+  });
+
+  it("doesn't need reordering if it also happens with ordered messages", () => {
+    expect(needsReordering(() => false)).toBe(false);
   });
 });

@@ -367,12 +367,12 @@ it('preserves message order only on lossless FIFO links', () => {
     },
     on: { number: ({ values }, { value }) => void values.push(value) },
   });
-  const scenario = (fifo: boolean, lossPpm = 0) =>
+  const scenario = (orderedMessages: boolean, lossPpm = 0) =>
     defineScenario({
       name: 'numbers',
       nodes: { node: [2, node] },
-      faults: [],
-      network: { fifo, lossPpm },
+      faults: { kinds: [], orderedMessages },
+      network: { lossPpm },
       checks: [always('numbers arrive in order', ({ node }) => node[1]!.state.values[0] !== 2 || '2 came first')],
     });
   expect(explore(scenario(true)).end).toBe('complete');
@@ -396,8 +396,7 @@ it('keeps the order of sendWhenDurable messages, even if one is sent while the o
   const scenario = defineScenario({
     name: 'numbers',
     nodes: { node: [2, node] },
-    faults: [],
-    network: { fifo: true, lossPpm: 0 },
+    faults: { kinds: [], orderedMessages: true },
     checks: [always('numbers arrive in order', ({ node }) => node[1]!.state.values[0] !== 2 || '2 came first')],
   });
   expect(explore(scenario)).toMatchObject({ end: 'complete', violation: undefined });

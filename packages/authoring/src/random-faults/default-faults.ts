@@ -16,13 +16,12 @@ export interface DefaultFault {
   readonly frequencies?: readonly [ordinary: Frequency, calm: Frequency];
   /** What a passing campaign calls this fault if it didn't try it. Minor faults aren't mentioned. */
   readonly words?: string;
-  /** If some correct protocols can't survive this fault: what they assume, and the option that declares it. */
-  readonly assumption?: { readonly words: string; readonly option?: string };
+  /** If some correct protocols can't survive this fault: the assumption that they make. */
+  readonly assumption?: string;
 }
 
 const OUTAGE = { frequencies: ['often', 'never'] } as const;
 const SUBTLE = { frequencies: ['rarely', 'often'] } as const;
-const ORDERED = { words: 'messages arrive in order', option: 'network: { fifo: true }' };
 
 export const DEFAULT_FAULTS: readonly DefaultFault[] = [
   { kind: 'crash', frequencies: ['often', 'rarely'], words: 'power losses' },
@@ -32,37 +31,32 @@ export const DEFAULT_FAULTS: readonly DefaultFault[] = [
   { kind: 'lost-member', words: 'a server that never returns' },
   { kind: 'call-fault', ...OUTAGE },
   { kind: 'partition', ...OUTAGE, words: 'partitions' },
-  {
-    kind: 'one-way-partition',
-    ...SUBTLE,
-    words: 'one-way partitions',
-    assumption: { words: 'links fail in both directions' },
-  },
+  { kind: 'one-way-partition', ...SUBTLE, words: 'one-way partitions', assumption: 'links fail in both directions' },
   {
     kind: 'partial-partition',
     ...SUBTLE,
     words: 'partial partitions',
-    assumption: { words: 'two servers that reach a third also reach each other' },
+    assumption: 'two servers that reach a third also reach each other',
   },
   {
     kind: 'loss',
     frequencies: ['rarely', 'rarely'],
     words: 'random message loss',
-    assumption: { words: 'a working link loses no messages' },
+    assumption: 'a working link loses no messages',
   },
-  { kind: 'duplication', ...SUBTLE, words: 'duplicates', assumption: { words: 'no message arrives twice' } },
-  { kind: 'reorder', ...SUBTLE, words: 'reordering', assumption: ORDERED },
-  { kind: 'late-delivery', ...SUBTLE, words: 'very late messages', assumption: ORDERED },
+  { kind: 'duplication', ...SUBTLE, words: 'duplicates', assumption: 'no message arrives twice' },
+  { kind: 'reorder', ...SUBTLE, words: 'reordering' },
+  { kind: 'late-delivery', ...SUBTLE, words: 'very late messages' },
   { kind: 'slow-link' },
   { kind: 'connection-reset', ...OUTAGE, words: 'connection resets' },
   { kind: 'refused-connections' },
   { kind: 'idle-drop' },
-  { kind: 'clock-step', words: 'clock jumps', assumption: { words: 'wall clocks never jump' } },
-  { kind: 'clock-drift', ...SUBTLE, words: 'clock drift', assumption: { words: 'all clocks run at the same rate' } },
+  { kind: 'clock-step', words: 'clock jumps', assumption: 'wall clocks never jump' },
+  { kind: 'clock-drift', ...SUBTLE, words: 'clock drift', assumption: 'all clocks run at the same rate' },
   {
     kind: 'clock-reset',
     words: 'clocks that start over at a reboot',
-    assumption: { words: 'a monotonic clock keeps running across a reboot' },
+    assumption: 'a monotonic clock keeps running across a reboot',
   },
   { kind: 'start-date' },
 ];

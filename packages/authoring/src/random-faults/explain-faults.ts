@@ -1,9 +1,16 @@
 /** Tells the user which faults a campaign didn't try, and which assumptions a failure breaks. */
 import { FAULT_DEFINITIONS, MILLISECOND, type Counts, type Fault, type FaultKind } from '@barksim/sim-core';
-import { DEFAULT_FAULTS, type DefaultFault } from './default-faults.ts';
+import { DEFAULT_FAULTS } from './default-faults.ts';
 import type { FaultPlan } from './fault-plan.ts';
 import { explainFutility, isMeaningful, type ProfiledScenario } from './fault-uses.ts';
 
+/** An assumption in words, and the entry in `faults` that declares it. */
+interface Assumption {
+  readonly words: string;
+  readonly option: string;
+}
+
+const ORDERED: Assumption = { words: 'messages arrive in order', option: 'orderedMessages: true' };
 /** The bounds that reports suggest: a generous one for NTP, and the one that Spanner assumes for quartz. */
 const SUGGESTED = { skewMillis: 250, driftPpm: 200 };
 
@@ -35,21 +42,29 @@ function explainUntried(kind: FaultKind, allowed: FaultPlan, profiled: ProfiledS
   return (profiled && explainFutility(kind, profiled)) ?? 'run more seeds';
 }
 
-/** Describes each assumption that would rule out one of a shrunk run's faults, and the line that declares it. */
-export function describeAssumptions(allowed: FaultPlan, faults: readonly Fault[]): string[] {
+/** Describes each assumption that would rule out a shrunk run, and the line that declares it. */
+export function describeAssumptions(
+  allowed: FaultPlan,
+  faults: readonly Fault[],
+  needsReordering: () => boolean,
+): string[] {
   // The user has asked for every fault that the scenario lists.
   if (allowed.namesKinds || !allowed.isDrawn) return [];
-  const advice = new Map<string, readonly string[]>();
+  const verb = allowed.hasOptions ? 'merge this into your `faults`' : 'declare that';
+  const suggest = ({ words, option }: Assumption) => [
+    `if your system may assume that ${words}, ${verb}:`,
+    `faults: { ${option} }`,
+  ];
+  const advice = needsReordering() ? suggest(ORDERED) : [];
   for (const { kind, assumption } of DEFAULT_FAULTS) {
     const needed = faults.find((fault) => fault.kind === kind);
     if (assumption === undefined || needed === undefined) continue;
     const limit = findDeclaredLimit(allowed, kind);
-    const { words, option = `faults: { except: ['${kind}'] }` } = suggestBound(needed) ?? assumption;
-    const verb = allowed.hasOptions && option.startsWith('faults') ? 'merge this into your `faults`' : 'declare that';
-    if (limit === undefined) advice.set(words, [`if your system may assume that ${words}, ${verb}:`, option]);
-    else advice.set(limit, [`the clocks stay within your \`atMost.${limit}\``]);
+    const exclusion = { words: assumption, option: `except: ['${kind}']` };
+    if (limit === undefined) advice.push(...suggest(suggestBound(needed) ?? exclusion));
+    else advice.push(`the clocks stay within your \`atMost.${limit}\``);
   }
-  return [...advice.values()].flat();
+  return advice;
 }
 
 function findDeclaredLimit({ clockLimits }: FaultPlan, kind: FaultKind): string | undefined {
@@ -58,11 +73,11 @@ function findDeclaredLimit({ clockLimits }: FaultPlan, kind: FaultKind): string 
 }
 
 /** Returns a bound that rules out this fault, if a usual one does. */
-function suggestBound(fault: Fault): DefaultFault['assumption'] {
+function suggestBound(fault: Fault): Assumption | undefined {
   const { skewMillis, driftPpm } = SUGGESTED;
   if (fault.kind === 'clock-step' && Math.abs(fault.stepMicros) > skewMillis * MILLISECOND)
-    return { words: 'clock skew is bounded', option: `faults: { atMost: { clockSkew: '${skewMillis}ms' } }` };
+    return { words: 'clock skew is bounded', option: `atMost: { clockSkew: '${skewMillis}ms' }` };
   if (fault.kind === 'clock-drift' && Math.abs(fault.driftPpm) > driftPpm)
-    return { words: 'clock drift is bounded', option: `faults: { atMost: { clockDriftPpm: ${driftPpm} } }` };
+    return { words: 'clock drift is bounded', option: `atMost: { clockDriftPpm: ${driftPpm} }` };
   return undefined;
 }

@@ -48,7 +48,7 @@ export function explainFutility(kind: FaultKind, scenario: ProfiledScenario): st
   if (family === 'links' || family === 'partitions' || needs === 'connections') {
     if (!profile.usesNetwork) return 'no node sends anything';
     if (allowed.isDefault && MESSAGE_KINDS.includes(kind) && !profile.sendsDatagrams) return 'TCP hides them';
-    if ((kind === 'reorder' || kind === 'late-delivery') && targets.isFifo) return '`network.fifo` is set';
+    if ((kind === 'reorder' || kind === 'late-delivery') && targets.isFifo) return '`orderedMessages` is set';
     const usesOnlyUdp = profile.sendsDatagrams && !profile.opensConnections;
     if (usesOnlyUdp && (needs === 'connections' || kind === 'dual-stack')) return 'no node opens a connection';
   }

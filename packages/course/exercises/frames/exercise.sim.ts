@@ -45,8 +45,7 @@ export default defineScenario({
   name: 'frames',
   duration: '500ms',
   nodes: { sender, receiver },
-  faults: [],
-  network: { fifo: true },
+  faults: { kinds: [], orderedMessages: true },
   checks: [
     always('texts arrive as they were sent', ({ sender, receiver }) => {
       const wrong = receiver.state.texts.findIndex((text, at) => text !== sender.state.texts[at]);

@@ -44,7 +44,6 @@ const client = storeClients<Message>({
 });
 
 const nodes = { monitor, server: [2, server], client: [2, client] } as const;
-const network = { fifo: true };
 
 /** Checks the requests made after 1.2 s, when the last fault ends. */
 const served = eventually('clients are served when all faults are over', (_nodes, { history, view }) => {
@@ -58,17 +57,19 @@ export default defineScenario({
   name: 'primary-backup',
   duration: '2s',
   nodes,
-  network,
-  faults: [
-    // The backup pauses for a while, and the primary disappears before the backup can catch up.
-    { kind: 'pause', nodes: ['server2'], at: 100 * MILLISECOND, until: 300 * MILLISECOND },
-    { kind: 'partial-partition', pairs: [['server1', 'server2']], at: 250 * MILLISECOND, until: 500 * MILLISECOND },
-    { kind: 'isolation', nodes: ['server1'], at: 400 * MILLISECOND, until: 600 * MILLISECOND },
-    // The monitor cannot reach the primary, but everybody else can.
-    { kind: 'partial-partition', pairs: [['monitor', 'server1']], at: 700 * MILLISECOND, until: 1_000 * MILLISECOND },
-    // One server never comes back.
-    { kind: 'crash', nodes: ['server1'], at: 1_100 * MILLISECOND },
-  ],
+  faults: {
+    orderedMessages: true,
+    kinds: [
+      // The backup pauses for a while, and the primary disappears before the backup can catch up.
+      { kind: 'pause', nodes: ['server2'], at: 100 * MILLISECOND, until: 300 * MILLISECOND },
+      { kind: 'partial-partition', pairs: [['server1', 'server2']], at: 250 * MILLISECOND, until: 500 * MILLISECOND },
+      { kind: 'isolation', nodes: ['server1'], at: 400 * MILLISECOND, until: 600 * MILLISECOND },
+      // The monitor cannot reach the primary, but everybody else can.
+      { kind: 'partial-partition', pairs: [['monitor', 'server1']], at: 700 * MILLISECOND, until: 1_000 * MILLISECOND },
+      // One server never comes back.
+      { kind: 'crash', nodes: ['server1'], at: 1_100 * MILLISECOND },
+    ],
+  },
   checks: [served, linearizable()],
 });
 
@@ -76,8 +77,7 @@ export const withRandomFaults = defineScenario({
   name: 'primary-backup-with-random-faults',
   duration: '2s',
   nodes,
-  network,
-  faults: ['partition', 'isolation', 'pause'],
+  faults: { kinds: ['partition', 'isolation', 'pause'], orderedMessages: true },
   checks: [served, linearizable()],
 });
 
@@ -86,8 +86,7 @@ export const withoutFaults = defineScenario({
   name: 'primary-backup-without-faults',
   duration: '1s',
   nodes,
-  faults: [],
-  network,
+  faults: { kinds: [], orderedMessages: true },
   checks: [
     always('four messages are enough for a request', ({ monitor }, { node, view, history, memory }) => {
       if (view.handledFrom < 0 || view.handledFrom === monitor.id || node === monitor) return true;

@@ -66,8 +66,7 @@ export default defineScenario({
   name: 'worker-pool',
   duration: '400ms',
   nodes: { pool, worker: [3, worker], client: createClient(20, [20, 200]) },
-  faults: [],
-  network: { fifo: true },
+  faults: { kinds: [], orderedMessages: true },
   checks: [
     always('no job is done twice', (_nodes, { node, view, memory }) => {
       const message = view.handled as Message | undefined;
@@ -104,8 +103,7 @@ export const smallBursts = defineScenario({
   name: 'worker-pool-with-small-bursts',
   duration: '400ms',
   nodes: { pool, worker: [3, worker], client: createClient(10, [100, 200]) },
-  faults: [],
-  network: { fifo: true },
+  faults: { kinds: [], orderedMessages: true },
   checks: [
     always('ten jobs are not too many', ({ client }) => {
       const { job, answer } = client.state.last;

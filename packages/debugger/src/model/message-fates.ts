@@ -42,6 +42,8 @@ export class MessageFates {
   /** Each receiver's deliveries and losses, in order. */
   readonly #ends = new Map<string, { readonly index: number; readonly sent: Sent }[]>();
   #sentCount = 0;
+  /** The events that delivered a message after one that was sent later on the same link. */
+  readonly overtaken: TraceLine[] = [];
 
   /** Call this with all events, in order. */
   add({ header, lines, accesses }: EventLines & Pick<TimelineEvent, 'accesses'>): void {
@@ -84,9 +86,11 @@ export class MessageFates {
     const link = this.#linkOf(header);
     const sent = link.sent.get(header.data as object);
     if (sent === undefined) return;
+    const isOvertaken = sent.order < link.latestArrival;
+    if (isOvertaken) this.overtaken.push(header);
     let oddity = '';
     if (sent.arrivalsDue === 0) oddity = 'second copy';
-    else if (sent.order < link.latestArrival) oddity = 'late';
+    else if (isOvertaken) oddity = 'late';
     this.#arrivals.set(header.i, { sent, remark: oddity && `${oddity}, sent at #${sent.senderIndex}` });
     sent.arrivals.push(header.i);
     addToGroup(this.#ends, header.node!, { index: header.i, sent });

@@ -60,6 +60,12 @@ export class RunNodes {
     return nodeKindOf(this.#specs.get(node)!.program).canCheckpoint;
   }
 
+  /** Whether the line is about a state machine's message or a UDP datagram, as opposed to a TCP segment. */
+  isDatagram({ from, type }: TraceLine): boolean {
+    const { handshakeType, datagramType } = nodeKindOf(this.#specs.get(from)!.program);
+    return handshakeType === undefined || type === datagramType;
+  }
+
   inspectorOf(node: string | undefined): NodeInspector {
     return nodeKindOf(this.#specs.get(node)?.program ?? {}).inspector;
   }

@@ -9,6 +9,7 @@ import { callOf, isUncaught, MAX_EVENTS, type Fact } from './facts/facts.ts';
 import { listFacts } from './facts/list-facts.ts';
 import { Steps } from './facts/steps.ts';
 import { modelForStory, storyModelOf } from './origin-budget.ts';
+import { describeAssumptions } from './remarks/assumptions.ts';
 import { describeSilence } from './remarks/describe-silence.ts';
 import { withException } from './remarks/exception.ts';
 import { findHealthyCalls } from './remarks/first-difference.ts';
@@ -117,7 +118,7 @@ export function buildStory(model: RunModel, options: StoryOptions = {}): BuiltSt
     ...silence,
     ...problems.map((text) => ({ eventIndex, atMicros, text })),
   ].sort((a, b) => a.eventIndex - b.eventIndex);
-  const assumptions = foundIn === undefined ? [] : (timeline.scenario.describeAssumptions?.(timeline.plan) ?? []);
+  const assumptions = foundIn === undefined ? [] : describeAssumptions(model, events);
   const story: LinkedStory = {
     lines: all.map(toStoryLine),
     nodes: states.filter(({ text }) => text !== ''),

@@ -7,8 +7,8 @@ const scenario = (name: string, options?: ProcessOptions): Scenario =>
       broker: nodeProcess(new URL('broker.mjs', import.meta.url), options),
       subscriber: nodeProcess(new URL('subscriber.mjs', import.meta.url), { waitFor: ['broker:1883'] }),
     },
-    faults: ['connection-reset'],
-    network: { delay: { kind: 'uniform', minMicros: 100_000, maxMicros: 120_000 }, fifo: true },
+    faults: { kinds: ['connection-reset'], orderedMessages: true },
+    network: { delay: { kind: 'uniform', minMicros: 100_000, maxMicros: 120_000 } },
   });
 
 export const published = scenario('aedes');

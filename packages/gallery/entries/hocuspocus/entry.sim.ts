@@ -7,8 +7,7 @@ const scenario = (name: string, options?: ProcessOptions): Scenario =>
       editor: nodeProcess(new URL('editor.mjs', import.meta.url), { waitFor: ['server:80'] }),
       server: nodeProcess(new URL('server.mjs', import.meta.url), options),
     },
-    faults: { kinds: ['disk-full'], on: ['server'] },
-    network: { fifo: true },
+    faults: { kinds: ['disk-full'], on: ['server'], orderedMessages: true },
   });
 
 export const published = scenario('hocuspocus');

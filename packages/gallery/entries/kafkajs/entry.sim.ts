@@ -28,9 +28,8 @@ const scenario = (name: string, patch?: ProcessOptions['patch']): Scenario =>
       }),
       kafka: stub(nodeProcess(new URL('broker.mjs', import.meta.url))),
     },
-    faults: ['connection-reset'],
+    faults: { kinds: ['connection-reset'], orderedMessages: true },
     duration: '100s',
-    network: { fifo: true },
   });
 
 export const published = withBrokerFaultsOnly(scenario('kafkajs'));

@@ -12,9 +12,8 @@ const scenario = (name: string, options?: ProcessOptions): Scenario =>
       }),
       zookeeper: nodeProcess(new URL('zookeeper.mjs', import.meta.url)),
     },
-    faults: ['connection-reset'],
+    faults: { kinds: ['connection-reset'], orderedMessages: true },
     duration: '60s',
-    network: { fifo: true },
   });
 
 export const published = scenario('node-zookeeper-client');

@@ -7,8 +7,8 @@ const scenario = (name: string, options?: ProcessOptions): Scenario =>
       app: nodeProcess(new URL('app.mjs', import.meta.url), { waitFor: ['couchdb:5984'], ...options }),
       couchdb: nodeProcess(new URL('couchdb.mjs', import.meta.url)),
     },
-    faults: ['connection-reset'],
-    network: { delay: { kind: 'uniform', minMicros: 100_000, maxMicros: 120_000 }, fifo: true },
+    faults: { kinds: ['connection-reset'], orderedMessages: true },
+    network: { delay: { kind: 'uniform', minMicros: 100_000, maxMicros: 120_000 } },
   });
 
 export const published = scenario('pouchdb');

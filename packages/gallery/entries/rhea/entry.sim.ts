@@ -8,9 +8,8 @@ const scenario = (name: string, options?: ProcessOptions): Scenario =>
       broker: nodeProcess(new URL('broker.mjs', import.meta.url)),
     },
     // The client's watchdog needs 20 seconds after the last fault.
-    faults: { kinds: ['connection-reset'], until: '24s' },
+    faults: { kinds: ['connection-reset'], until: '24s', orderedMessages: true },
     duration: '45s',
-    network: { fifo: true },
   });
 
 export const published = scenario('rhea');

@@ -7,9 +7,8 @@ const scenario = (name: string, options?: ProcessOptions): Scenario =>
       client: nodeProcess(new URL('client.mjs', import.meta.url), { waitFor: ['server:80'], ...options }),
       server: nodeProcess(new URL('server.mjs', import.meta.url)),
     },
-    faults: [],
+    faults: { kinds: [], orderedMessages: true },
     duration: '10s',
-    network: { fifo: true },
   });
 
 export const published = scenario('tus-js-client');

@@ -38,6 +38,7 @@ export const barkfsCaptured: Scenario = defineScenario({
     "swarm's safety properties are checked. Without a capture, a gateway writes a file and reads it back.",
   duration: 4 * SECOND,
   faults: {
+    orderedMessages: true,
     until: null,
     draw(): Plan<CapturedSettings> {
       const barkfs = makeBarkfsOptions({ masters: [0], chunkServers: [1, 2, 3] });
@@ -63,7 +64,7 @@ export const barkfsCaptured: Scenario = defineScenario({
     };
   },
   // The network and disks are faster than real ones, so an operation finishes before any input that depended on it.
-  network: { delay: { kind: 'uniform', minMicros: 10, maxMicros: 40 }, fifo: true },
+  network: { delay: { kind: 'uniform', minMicros: 10, maxMicros: 40 } },
   disk: { syncMinMicros: 20, syncMaxMicros: 80 },
   checks: [
     observer((view, report, { settings, faults }) =>

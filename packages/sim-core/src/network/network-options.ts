@@ -51,6 +51,11 @@ export const QUIET_LINK: LinkOptions = {
   fifo: false,
 };
 
+/** Makes FIFO order the default for all links. */
+export function withOrderedMessages(network: NetworkOptions): NetworkOptions {
+  return { ...network, defaults: { ...network.defaults, fifo: true } };
+}
+
 export const LINK_OPTIONS: s.Entries<LinkOptions> = {
   delay: DELAY,
   lossPpm: s.ppm,

@@ -200,8 +200,11 @@ export interface Scenario extends FindingPolicy {
   readonly declaredFaults?: DeclaredFaults;
   /** Lists the common faults that had no effect according to a campaign's coverage, and says why. */
   describeUntried?(coverage: Readonly<Record<string, number>>): string | undefined;
-  /** Describes the assumptions that would rule out a plan's faults, and how to declare them. */
-  describeAssumptions?(plan: Plan): readonly string[];
+  /**
+   * Describes the assumptions that would rule out a failing run, and how to declare them. `needsReordering` returns
+   * whether the failure depends on messages that overtook each other, and may repeat the run to find out.
+   */
+  describeAssumptions?(plan: Plan, needsReordering: () => boolean): readonly string[];
   /** Returns the file and line where the scenario is defined, such as `shop.sim.ts:3`. */
   readonly locate?: () => string | undefined;
   /** Whether nodes are meant to record operations in the history. */
