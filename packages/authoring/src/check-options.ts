@@ -274,13 +274,15 @@ export function checkSupport({ on, namedKinds }: FaultPlan, cluster: Cluster, fa
 }
 
 /** Throws ContractError if a listed fault kind needs a feature that no node has. */
-export function checkNeeds(faults: FaultPlan, cluster: Cluster): void {
+export function checkNeeds(faults: FaultPlan, { atMost: { lost } = {} }: FaultOptions, cluster: Cluster): void {
   const { definitions, namedKinds, maxLost, on } = faults;
-  if (maxLost > 0 && findLosable(faults, cluster.faultTargets(on)) === undefined)
+  const mayLoseReadyMade = lost === undefined && cluster.offTheShelfGroups.length > 0;
+  if (maxLost > 0 && !mayLoseReadyMade && findLosable(faults, cluster.faultTargets(on)) === undefined) {
+    const option = lost === undefined ? "`faults` lists 'lost-member'" : `\`faults.atMost.lost\` is ${lost}`;
     throw new ContractError(
-      `\`faults.atMost.lost\` is ${maxLost}, but no group of your own servers has more than ${maxLost}: ` +
-        'add nodes, or remove the option',
+      `${option}, but no group of your own servers has more than ${maxLost}: add nodes, or remove the option`,
     );
+  }
   for (const { kind, needs, summary } of definitions)
     if (needs !== undefined && namedKinds.includes(kind as FaultKind) && !hasFeature(cluster, needs))
       throw new ContractError(

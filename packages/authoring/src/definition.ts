@@ -144,7 +144,7 @@ export class Definition {
       const cluster = this.clusterFor(plan);
       bindNames(this, plan);
       checkSupport(this.faults, cluster, this.faults.fixed);
-      if (typeof options.nodes !== 'function') checkNeeds(this.faults, cluster);
+      if (typeof options.nodes !== 'function') checkNeeds(this.faults, faults, cluster);
       const hasChecks = checks.waits || this.builtInChecksOf(cluster).waits;
       const waits = waitsForChecks(options, faults, { hasChecks, hasDriver }, cluster);
       return { plan, cluster, checks, extension: this.extension, waits };

@@ -81,7 +81,8 @@ export interface FaultLimits {
   readonly impaired?: number;
   /**
    * Number of servers that may fail and never return. They all belong to one group, which keeps at least one server.
-   * Default: 0, but ready-made servers such as etcd lose a member if they can fail over.
+   * Default: 1 if `kinds` lists `lost-member`, and otherwise 0. Ready-made servers such as etcd lose a member if they
+   * can fail over.
    */
   readonly lost?: number;
   /**

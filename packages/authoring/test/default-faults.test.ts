@@ -154,6 +154,17 @@ it.each([
   expect(runSeed(scenario, '0').violations.length > 0).toBe(startsOver);
 });
 
+describe('listing `lost-member` without a limit', () => {
+  it('loses one server', () => {
+    const lost = drawPlans(scenarioOf({ faults: ['lost-member'] })).flat();
+    expect(new Set(lost.map((fault) => fault.kind === 'lost-member' && fault.nodes.length))).toEqual(new Set([1]));
+  });
+
+  it('is refused if no server would be left', () => {
+    expect(() => scenarioOf({ nodes: { server: onWallClock }, faults: ['lost-member'] })).toThrow('add nodes');
+  });
+});
+
 it('a lost server stays down', async () => {
   const checks = [always('all are up', ({ server }, { view }) => view.nowMicros < 9 * SECOND || server.every(isUp))];
   const scenario = scenarioOf({ faults: { atMost: { lost: 1 } }, checks });

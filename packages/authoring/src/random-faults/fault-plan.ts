@@ -114,7 +114,7 @@ export class FaultPlan {
 
   /** How many of the user's servers may fail permanently. */
   get maxLost(): number {
-    return this.#limits.lost ?? 0;
+    return this.#limits.lost ?? (this.namedKinds.includes('lost-member') ? 1 : 0);
   }
 
   excludes(kind: FaultKind): boolean {
@@ -146,7 +146,7 @@ export class FaultPlan {
       throw new ContractError(
         `\`faults.atMost.${name}\` has no effect without the fault '${kind}': enable that fault, or remove the limit`,
       );
-    if (this.maxLost > (this.#limits.impaired ?? Infinity))
+    if ((this.#limits.lost ?? 0) > (this.#limits.impaired ?? Infinity))
       throw new ContractError('`faults.atMost.lost` exceeds `impaired`, but a lost server is impaired too: raise that');
     if (this.limitsClocks && this.namedKinds.includes('clock-jitter'))
       throw new ContractError("'clock-jitter' would exceed the clock limits in `faults.atMost`: remove one of them");
