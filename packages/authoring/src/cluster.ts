@@ -246,7 +246,6 @@ export class Cluster {
       nodeCount: this.roster.names.length,
       servers: this.serversByGroup(on).flat(),
       ownServers: own.flatMap(({ ids }) => ids),
-      linuxClocks: own.filter(({ program }) => isPlaced(program) || !isOnContract(program)).flatMap(({ ids }) => ids),
       groups: this.roster.groups,
       sparesClients: on !== undefined || this.#hasDriver || this.#groups.some(({ program }) => isStub(program)),
       versions: (first ?? []).filter((version) => others.every((versions) => versions.includes(version))),

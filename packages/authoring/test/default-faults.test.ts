@@ -56,6 +56,12 @@ describe('by default, a state machine', () => {
     expect(kindsOf(scenarioOf({}, onMonotonicClock))).toContain('clock-step');
   });
 
+  it('gets clock resets if it is a low-level program too', () => {
+    const start = () => ({});
+    const server = { kind: 'idle', messageTypes: [], timerTypes: [], start, onMessage() {}, onTimer() {} };
+    expect(kindsOf(scenarioOf({ nodes: { server: [3, server] } }))).toContain('clock-reset');
+  });
+
   it('never reads a negative time', () => {
     const checks = [always('positive', ({ server }) => server.every(({ state }: any) => state.readingMicros >= 0))];
     const scenario = scenarioOf({ checks });

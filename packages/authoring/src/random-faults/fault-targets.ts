@@ -6,8 +6,6 @@ import type { SwarmCluster } from './kinds/drawing.ts';
 export interface FaultTargets extends Omit<SwarmCluster, 'trustsMonotonicClocks'> {
   /** The servers that run the user's own code, as opposed to ready-made servers such as Redis. */
   readonly ownServers: readonly NodeId[];
-  /** The servers whose monotonic clocks may start over at a reboot. The low-level node contract rules that out. */
-  readonly linuxClocks: readonly NodeId[];
   /** Whether all links keep messages in order. */
   readonly isFifo: boolean;
   /** The nodes in each group. */

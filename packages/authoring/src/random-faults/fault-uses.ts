@@ -28,10 +28,10 @@ export function isMeaningful(kind: FaultKind, nodes: Nodes): boolean {
 /** Returns the servers that random faults of this kind may target. */
 export function listTargets({ kind, family }: FaultDefinition, scenario: ProfiledScenario): NodeId[] {
   const { allowed, profile, targets } = scenario;
-  const { servers, groups, ownServers, linuxClocks } = targets;
+  const { servers, groups, ownServers } = targets;
   const supporting = servers.filter((id) => supportsFault(targets, id, kind));
   const among = (ids: readonly NodeId[]): NodeId[] => supporting.filter((id) => ids.includes(id));
-  if (kind === 'clock-reset') return among(linuxClocks);
+  if (kind === 'clock-reset') return among(ownServers);
   if (allowed.namesKinds) return supporting;
   if (family === 'disks') return among(profile.diskUsers.flatMap((group) => groups[group] ?? []));
   if (family !== 'clocks' || kind === 'start-date') return supporting;

@@ -101,7 +101,7 @@ export interface NodeClock {
   wall(): Micros;
   /**
    * Returns a time that never decreases while the machine is up. Readings from different nodes are not comparable.
-   * barksim's own host also keeps it running across reboots, but Linux doesn't, so a `clock-reset` fault restarts it.
+   * It may start over after a reboot, as Linux's does.
    */
   monotonic(): Micros;
 }
