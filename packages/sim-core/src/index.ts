@@ -15,7 +15,7 @@ export { describeSurvivors, SURVIVORS, type Survivors } from './values/survivors
 export type { DurableView } from './disk/durable-image.ts';
 export type * from './trace/trace-line.ts';
 export { IDLE_LIMITS } from './faults/kinds/connections.ts';
-export { LATEST_START_MILLIS } from './faults/kinds/clocks.ts';
+export { LATEST_START_MILLIS, maxSetbackAt } from './faults/kinds/clocks.ts';
 export * from './contract/wrap-host.ts';
 export * from './values/payload.ts';
 export * from './run/scenario.ts';

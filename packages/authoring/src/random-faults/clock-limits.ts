@@ -5,6 +5,7 @@
  * The limits therefore still hold after the shrinker has removed any of the faults.
  */
 import {
+  maxSetbackAt,
   MILLISECOND,
   SECOND,
   type Fault,
@@ -75,9 +76,8 @@ class ClockAllowances {
 
   fitStep(fault: StepFault): StepFault[] {
     const ids = this.#idsOf(fault.nodes);
-    // A state machine's wall clock starts at 0, and no real clock shows a negative time. Half is left for drift.
     const startsAtZero = ids.some((id) => !hasFeature(this.#nodes, 'dates', id));
-    const room = this.#findRoom(ids, startsAtZero ? Math.floor(fault.at / 2) : Infinity);
+    const room = this.#findRoom(ids, startsAtZero ? maxSetbackAt(fault.at) : Infinity);
     const goesBack = room.ahead === 0 || (fault.stepMicros < 0 && room.behind > 0);
     const direction = goesBack ? 'behind' : 'ahead';
     const size = Math.min(Math.abs(fault.stepMicros), room[direction]);

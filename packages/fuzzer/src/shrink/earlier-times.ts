@@ -1,5 +1,5 @@
 /** Moves a plan's faults and workload to earlier times. */
-import type { Fault, Micros, Plan, PlannedWork } from '@barksim/sim-core';
+import { maxSetbackAt, type Fault, type Micros, type Plan, type PlannedWork } from '@barksim/sim-core';
 import { moveFaults } from '../fault-times.ts';
 import { changePlan, type FailingRun, type Stage, type StageContext } from './failing-run.ts';
 
@@ -33,7 +33,6 @@ export function movedEarlier(plan: Plan, afterMicros: Micros, byMicros: Micros, 
   };
 }
 
-/** A state machine's wall clock starts at 0, so random faults only set it back by up to half of the elapsed time. */
 function keepsClockPositive(fault: Fault): boolean {
-  return fault.kind !== 'clock-step' || fault.at + 2 * fault.stepMicros >= 0;
+  return fault.kind !== 'clock-step' || -fault.stepMicros <= maxSetbackAt(fault.at);
 }

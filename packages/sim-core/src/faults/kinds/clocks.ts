@@ -106,6 +106,14 @@ export interface ClockStepFault extends NodesFault {
 /** The largest allowed clock jump. It keeps readings below 2^53, so that they stay exact. */
 const CENTURY: Micros = 3_155_760_000_000_000;
 
+/**
+ * Returns how far random faults may have set back a wall clock at this time. A state machine's starts at 0, and no real
+ * clock shows a negative time. Half is left for drift.
+ */
+export function maxSetbackAt(atMicros: Micros): Micros {
+  return Math.floor(atMicros / 2);
+}
+
 const clockStep: FaultDefinition<ClockStepFault> = {
   kind: 'clock-step',
   family: 'clocks',
