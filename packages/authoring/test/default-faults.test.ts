@@ -1,5 +1,5 @@
 /** Tests the default faults for state machines, the assumptions that limit them, and what barksim says about both. */
-import { learnAndDraw, runSeed, type Fault, type Scenario } from '@barksim/sim-core';
+import { learnAndDraw, runSeed, Timeline, type Fault, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { searchSeeds } from '../../../testing/test-kit.ts';
 import { always, defineScenario, MILLISECOND, program, SECOND, type Node, type ScenarioOptions } from '../src/index.ts';
@@ -179,6 +179,13 @@ it('a lost server stays down', async () => {
     ({ violations }) => violations.length > 0,
   );
   expect(plan.faults.map(({ kind }) => kind)).toContain('lost-member');
+});
+
+it('a server is still lost after a checkpoint has been restored', () => {
+  const scenario = scenarioOf({ duration: '1s', faults: [{ kind: 'lost-member', nodes: [1], at: 200 * MILLISECOND }] });
+  const timeline = new Timeline(scenario, '0', { checkpointEvery: 5 });
+  const { view } = timeline.worldAt(timeline.totalEvents);
+  expect([0, 1, 2].map((node) => view.isLost(node))).toEqual([false, true, false]);
 });
 
 function isUp(node: { readonly isUp: boolean }): boolean {

@@ -38,4 +38,3 @@ export { IncrementalCopier } from './plain-data/incremental-copier.ts';
 export { nameRoute } from './engine/exchanges.ts';
 export { findDiskError } from './disk/disk-error.ts';
 export { DISK_METHODS, diskCallOf, isDiskCall, SYNC_CALL, type DiskMethod } from './values/calls.ts';
-export { isLostMember, markAsLost } from './faults/kinds/lost-member.ts';

@@ -193,6 +193,10 @@ class FakeView implements WorldView {
     return node < 5 ? this.#cluster.states[node]! : this.#cluster.clients[node - 5]!;
   }
 
+  isLost(): boolean {
+    return false;
+  }
+
   queueLengthOf(): number {
     return 0;
   }

@@ -2,7 +2,6 @@
 import { digestOf } from '@barksim/processes';
 import { type DeviceHost, type IdVariant, type ReplicatedProgram, type Tables } from '@barksim/services/internal';
 import { SECOND, type Micros } from '@barksim/sim-core';
-import { isLostMember } from '@barksim/sim-core/internal';
 import type { NodeLaunch, ServerPlace, ServerSetup } from '../supervised/launch.ts';
 import type { Protocol, Session } from '../relay/protocol.ts';
 import { findRelay } from '../relay/real-server.ts';
@@ -115,7 +114,7 @@ export class ReplicatedPostgresProtocol extends SqlProtocol {
 
   /** Whether this is a standby whose primary is permanently lost. */
   isFailingOver(): boolean {
-    return this.#isStandby && isLostMember(this.#host.stateOf(this.#followed));
+    return this.#isStandby && this.#host.isLost(this.#followed);
   }
 
   /** Reads the tables on a primary. A standby returns none, or its rows would be counted twice for the group. */
@@ -155,9 +154,8 @@ export class ReplicatedPostgresProtocol extends SqlProtocol {
   }
 
   #listRemaining(): ReplicatedPostgresProtocol[] {
-    const states = this.#host.place.peers.map((name) => this.#host.stateOf(name));
-    return states.flatMap((state) => {
-      const protocol = isLostMember(state) ? undefined : findRelay(state)?.protocol;
+    return this.#host.place.peers.flatMap((name) => {
+      const protocol = this.#host.isLost(name) ? undefined : findRelay(this.#host.stateOf(name))?.protocol;
       return protocol instanceof ReplicatedPostgresProtocol ? protocol : [];
     });
   }

@@ -2,7 +2,6 @@ import { baseDirectoryOf, findMachine, type ProcessState } from '@barksim/proces
 import type { DeviceHost, NodeProcess, ReplicatedProgram } from '@barksim/services/internal';
 import { checkArguments, ContractError, rememberCaller, ScenarioError } from '@barksim/sim-core';
 import * as s from '@barksim/sim-core/schema';
-import { isLostMember } from '@barksim/sim-core/internal';
 import { looksLikeRedisCommand } from '../sessions/query-languages.ts';
 import type { InstallationOptions } from '../supervised/installation.ts';
 import type { ServerPlace, ServerSetup } from '../supervised/launch.ts';
@@ -78,7 +77,7 @@ export function redisSentinel(target: string, options: SentinelOptions = {}): No
     createProtocol: (link, host) => ({
       waitsForClient: true,
       afterInput: (isTick) => (isTick && isWrongTarget(host, watched) ? refuse() : undefined),
-      isFailingOver: () => leadsFailover(link) || lacksOnePrimary(listStates(host, watched)),
+      isFailingOver: () => leadsFailover(link) || lacksOnePrimary(host, watched),
       query,
     }),
     isQuery: looksLikeRedisCommand,
@@ -143,9 +142,9 @@ function leadsFailover(link: ServerLink): boolean {
 }
 
 /** Whether a former primary still needs to be demoted, or a lost one needs to be replaced. */
-function lacksOnePrimary(states: readonly ProcessState[]): boolean {
-  const primaries = states.filter(isLivePrimary).length;
-  return primaries > 1 || (primaries === 0 && states.some(isLostMember));
+function lacksOnePrimary(host: DeviceHost, target: Target): boolean {
+  const primaries = listStates(host, target).filter(isLivePrimary).length;
+  return primaries > 1 || (primaries === 0 && host.place.hosts[target.group]!.some((name) => host.isLost(name)));
 }
 
 function isLivePrimary(state: ProcessState): boolean {

@@ -3,9 +3,8 @@ import { nameSession, type SessionSubject } from '@barksim/wire';
 import type { Check, NodeView } from '@barksim/authoring';
 import { checkOf, type EndRule } from '@barksim/authoring/internal';
 import type { ProcessState } from '@barksim/processes';
-import { formatMicros, type Micros, type Rule } from '@barksim/sim-core';
+import { formatMicros, type Micros, type Rule, type WorldView } from '@barksim/sim-core';
 import { WARNING_MICROS, type NodeProcess } from '@barksim/services/internal';
-import { isLostMember } from '@barksim/sim-core/internal';
 import { findRelay } from '../relay/real-server.ts';
 import { aboutSessions, type ClientSession } from './client-session.ts';
 import { watchOf, type DatabaseWatch } from './database-watch.ts';
@@ -38,9 +37,9 @@ const AFTER_PROMOTION = '. Another node has been promoted. To check only the new
 const CHECKS_SEE_CLIENTS: Check = checkOf({
   name: 'checks/run',
   isChecked: 'eventually',
-  check(groups: Groups, _moment, { hasDrawnFaults, isOn }) {
+  check(groups: Groups, { view }, { hasDrawnFaults, isOn }) {
     if (hasDrawnFaults || !isOn('checks/run')) return undefined;
-    for (const { watch } of listServers(groups)) watch.checks.refuseBlindChecks();
+    for (const { watch } of listServers(groups, view)) watch.checks.refuseBlindChecks();
     return undefined;
   },
 });
@@ -60,8 +59,8 @@ function checkOfQuery(name: string, { expected, about }: CheckQuery): Check {
     expected,
     about: [about],
     isChecked: 'eventually',
-    check(groups: Groups) {
-      const servers = listServers(groups).filter(({ watch }) => watch.checks.problemsAtTheEnd.has(name));
+    check(groups: Groups, { view }) {
+      const servers = listServers(groups, view).filter(({ watch }) => watch.checks.problemsAtTheEnd.has(name));
       const promoted = servers.filter(({ watch }) => watch.isPromoted);
       // A problem on the new primary matters most. The other servers count too, because clients may still use them.
       for (const { node, watch } of new Set([...promoted, ...servers])) {
@@ -75,11 +74,11 @@ function checkOfQuery(name: string, { expected, about }: CheckQuery): Check {
 }
 
 /** Lists the database servers, except for those that a fault has permanently removed. */
-function listServers(groups: Groups): { node: NodeView; watch: DatabaseWatch }[] {
+function listServers(groups: Groups, view: WorldView): { node: NodeView; watch: DatabaseWatch }[] {
   const nodes = Object.values(groups).flat();
   return nodes.flatMap((node) => {
     const watch = findWatch(node.state);
-    return watch === undefined || isLostMember(node.state) ? [] : { node, watch };
+    return watch === undefined || view.isLost(node.id) ? [] : { node, watch };
   });
 }
 

@@ -1,7 +1,6 @@
 /** Connects a built-in client, such as `httpKeyValue`, to the test process's clock and network. */
 import { findMachine, NODE_PROCESS, type Guest, type ProcessState } from '@barksim/processes';
 import { ContractError } from '@barksim/sim-core';
-import { isLostMember } from '@barksim/sim-core/internal';
 import { describePorts } from '../watch/service-status.ts';
 import { watchedOf } from '../watch/watched-process.ts';
 import { sleep } from '../watch/waiting.ts';
@@ -31,7 +30,7 @@ export function clusterAccessOf(
 export function isLost({ probe, options }: Guest, name: string): boolean {
   const node = options.hostNames.indexOf(name);
   if (node < 0) throw new ContractError(`isLost('${name}'): expected one of ${options.hostNames.join(', ')}`);
-  return isLostMember(probe.lastStateOf(node) as object);
+  return probe.isLost(node);
 }
 
 /** Describes a member's ports and last output, to help diagnose a cluster that doesn't serve requests. */

@@ -36,6 +36,8 @@ export interface DeviceHost {
   listAddresses(): Record<string, string>;
   /** Returns a node's most recent state, even if the node is down. */
   stateOf(name: string): ProcessState;
+  /** Whether a node has failed permanently. */
+  isLost(name: string): boolean;
   /** Makes a value available to checks, like `expose` in a Node.js program. */
   expose(name: string, read: () => unknown): void;
   /** Reports an operation that is about to change a file, and returns what faults do to it. */
@@ -69,6 +71,7 @@ export function hostOf(guest: Guest, places: readonly ServerPlace[], hasKit: boo
     listAddresses: () =>
       Object.fromEntries(guest.options.hostNames.map((name, id) => [name, guest.hostNames.addressOf(id)])),
     stateOf: (name) => guest.probe.lastStateOf(guest.options.hostNames.indexOf(name)) as ProcessState,
+    isLost: (name) => guest.probe.isLost(guest.options.hostNames.indexOf(name)),
     expose: (name, read) => void guest.exposed.set(name, { read, locate: () => undefined }),
     beginFileCall: (call) => fileFaults.decide(call),
     report: (finding) => watchedOf(guest).report(finding),

@@ -7,7 +7,6 @@
 import type { EndRule, RuleFacts } from '@barksim/authoring/internal';
 import type { Guest, TcpConnection } from '@barksim/processes';
 import { HOUR, MINUTE, SECOND, type Micros, type Rule, type WorldView } from '@barksim/sim-core';
-import { isLostMember } from '@barksim/sim-core/internal';
 import { guestsOf, listWatched, watchedOf } from '../watch/watched-process.ts';
 import { progressOf } from '../workload/test-contract.ts';
 import { findUnanswered } from './answers.ts';
@@ -45,7 +44,7 @@ function recoveryRule(): EndRule {
     rule,
     applies: (run) => routesToRecover(run) !== undefined,
     suspect(group, node, view, run) {
-      if (isLostMember(view.stateOf(node) as object)) return [];
+      if (view.isLost(node)) return [];
       const guests = guestsOf(view, node);
       if (routesToRecover(run)?.[group] === undefined || guests.some(({ tcp }) => tcp.listeningPorts.length > 0))
         return ofProcesses.suspect(group, node, view, run);

@@ -1,6 +1,5 @@
 /** Adjusts deadlines and reports for runs in which a replicated server permanently loses a member. */
 import { SECOND, type Deadline, type Micros, type NodeId, type WorldView } from '@barksim/sim-core';
-import { isLostMember } from '@barksim/sim-core/internal';
 import { listWatched, type WatchedProcess } from '../watch/watched-process.ts';
 
 /**
@@ -69,7 +68,5 @@ function listStuck(view: WorldView, withinMicros: Micros, connections: number): 
 }
 
 function listLostMembers(view: WorldView): NodeId[] {
-  return Array.from({ length: view.nodeCount }, (_, node) => node).filter((node) =>
-    isLostMember(view.stateOf(node) as object),
-  );
+  return Array.from({ length: view.nodeCount }, (_, node) => node).filter((node) => view.isLost(node));
 }

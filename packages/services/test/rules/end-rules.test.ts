@@ -1,7 +1,6 @@
 /** Tests when a suspicion at the end of a run becomes a finding. */
 import type { ProcessState } from '@barksim/processes';
 import { HOUR, SECOND } from '@barksim/sim-core';
-import { markAsLost } from '@barksim/sim-core/internal';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { END_RULES } from '../../src/rules/end-rules.ts';
 import { withoutLostMember } from '../../src/rules/failing-over.ts';
@@ -26,12 +25,12 @@ beforeAll(async () => void (state = await createState()));
 function viewOf(shop: ScriptedProcess, tcp: object = {}, hasLostDb = false): any {
   placeProcess(state, Object.assign(shop.at(41).guest, { tcp: { listeningPorts: [80], connections: [], ...tcp } }));
   const states = [state, {}, {}];
-  if (hasLostDb) markAsLost(states[2]!);
   return {
     nodeCount: 3,
     nowMicros: 40 * SECOND,
     monotonicClockOf: () => 41 * SECOND,
     isUp: () => true,
+    isLost: (node: number) => hasLostDb && node === 2,
     stateOf: (node: number) => states[node],
     nameOf: (node: number) => shop.guest.options.hostNames[node],
   };

@@ -45,6 +45,10 @@ export class View implements WorldView {
     return this.#node(node).isUp;
   }
 
+  isLost(node: NodeId): boolean {
+    return this.#node(node).isLost;
+  }
+
   isPaused(node: NodeId): boolean {
     return this.#node(node).pauseCount > 0;
   }

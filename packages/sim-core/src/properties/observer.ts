@@ -26,6 +26,8 @@ export interface WorldView {
    */
   stateOf(node: NodeId): any;
   isUp(node: NodeId): boolean;
+  /** Whether a `lost-member` fault has shut the node down permanently. */
+  isLost(node: NodeId): boolean;
   isPaused(node: NodeId): boolean;
   /** Returns how many events are waiting for one of the node's workers. */
   queueLengthOf(node: NodeId): number;

@@ -265,6 +265,10 @@ class HostProbe implements RuntimeProbe {
     return this.#world.nodes[node]!.state;
   }
 
+  isLost(node: NodeId): boolean {
+    return this.#world.nodes[node]!.isLost;
+  }
+
   isUndisturbed(): boolean {
     const { faults, interventions, nodes } = this.#world;
     const hasFailed = ({ bootCount, downCount, hasExited, expectedExitCount }: SimNode): boolean => {

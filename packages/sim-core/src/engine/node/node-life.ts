@@ -83,6 +83,7 @@ function traceLostWrites(node: SimNode, writes: LostWritesFact['writes'], { trac
 export function shutDown(node: SimNode, world: World): void {
   killProcess(node, world);
   node.hasPower = false;
+  node.isLost = true;
 }
 
 function endProcess(node: SimNode, world: World): void {

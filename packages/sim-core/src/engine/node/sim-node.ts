@@ -56,6 +56,8 @@ export class SimNode {
   downCount = 0;
   /** Whether the machine is on, even if its process has ended. `NodeKind.onMessageAfterEnd` only runs if it is. */
   hasPower = true;
+  /** Whether the node has shut down permanently. */
+  isLost = false;
   /** Number of active faults that pause the node. */
   pauseCount = 0;
   bootCount = 0;
@@ -208,6 +210,7 @@ export class SimNode {
       expectedExitCount: this.expectedExitCount,
       hasExited: this.hasExited,
       hasPower: this.hasPower,
+      isLost: this.isLost,
       awaitsBoot: this.awaitsBoot,
       parked: this.parked,
       timerReleaseMicros: this.timerReleaseMicros,

@@ -11,8 +11,6 @@ export interface LostMemberFault {
   readonly at: Micros;
 }
 
-const lostStates = new WeakSet<object>();
-
 export const lostMember: FaultDefinition<LostMemberFault> = {
   kind: 'lost-member',
   family: 'processes',
@@ -25,18 +23,6 @@ export const lostMember: FaultDefinition<LostMemberFault> = {
     `${namesOf(nodes)} ${nodes.length > 1 ? 'shut down and never return' : 'shuts down and never returns'}`,
   begin(_fault, nodes, world) {
     world.results.tally.sometimes('effect/lost-member');
-    for (const node of nodes) {
-      shutDown(node, world);
-      if (typeof node.state === 'object' && node.state !== null) markAsLost(node.state);
-    }
+    for (const node of nodes) shutDown(node, world);
   },
 };
-
-export function markAsLost(state: object): void {
-  lostStates.add(state);
-}
-
-/** Whether a `lost-member` fault has hit the process with this state. */
-export function isLostMember(state: object): boolean {
-  return lostStates.has(state);
-}
