@@ -2,7 +2,7 @@
 // checks for false alarms.
 import { MAX_DRIFT_PPM, MAX_SKEW_MILLIS } from './peers/protocols.mjs';
 
-/** What the final check asks of every TCP case. */
+/** The promise that the final check tests in every TCP case. */
 export const FEED_RESUMES = 'the feed resumes after the faults end';
 
 const STORE_KINDS = ['state-machine', 'node-sync', 'node-async', 'linux'];

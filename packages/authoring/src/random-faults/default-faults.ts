@@ -14,7 +14,7 @@ export interface DefaultFault {
    * while, such as a drifting clock, so those get the calm runs. Default: often in both.
    */
   readonly frequencies?: readonly [ordinary: Frequency, calm: Frequency];
-  /** What a passing campaign calls this fault if it didn't try it. Minor faults aren't mentioned. */
+  /** The fault's name in a passing campaign's `not tried` line. Minor faults have none, and aren't listed. */
   readonly words?: string;
   /** If some correct protocols can't survive this fault: the assumption that they make. */
   readonly assumption?: string;

@@ -12,7 +12,7 @@ import type { DiskOwner } from './disk-owner.ts';
 import { drawSectors, drawSurvivals, KEPT, type Change, type Sector, type Survival } from './survivors.ts';
 import { drawLie } from './sync-outcome.ts';
 
-/** What a power loss does to one change. `sectors` is empty unless that's a write. */
+/** The effect of a power loss on one change. `sectors` is empty unless the change is a write. */
 export interface ChangeFate {
   readonly outcome: Survival;
   readonly sectors: readonly Sector[];

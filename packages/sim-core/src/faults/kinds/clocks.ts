@@ -117,7 +117,7 @@ export function maxSetbackAt(atMicros: Micros): Micros {
 const clockStep: FaultDefinition<ClockStepFault> = {
   kind: 'clock-step',
   family: 'clocks',
-  summary: 'wall clocks jump forward or back; if the fault ends, they return to the right time',
+  summary: 'wall clocks jump forward or back, and stay off by that much until the fault ends',
   source: 'ntpd steps a clock that is off by more than 128 ms (RFC 5905, section 11.3); leap seconds',
   fields: [
     NODES_FIELD,

@@ -40,7 +40,7 @@ export interface KillFault extends NodesFault {
 const kill: FaultDefinition<KillFault> = {
   kind: 'kill',
   family: 'processes',
-  summary: 'the processes die, and restart when the fault ends; unsynced writes stay in the page cache',
+  summary: 'processes are killed and restart when the fault ends, with their unsynced writes still in the page cache',
   source:
     'Jepsen: kill nemesis (kill -9); Zhang et al., Understanding and Detecting Software Upgrade Failures, SOSP 2021',
   fields: [
