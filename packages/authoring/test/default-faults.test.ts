@@ -62,6 +62,12 @@ describe('by default, a state machine', () => {
     expect(kindsOf(scenarioOf({ nodes: { server: [3, server] } }))).toContain('clock-reset');
   });
 
+  it('gets late messages from before a restart, but only if it may be restarted', () => {
+    const keepsUptime = (options: Options): boolean =>
+      drawPlans(scenarioOf(options)).some((faults) => faults.some((fault) => 'keepsUptime' in fault));
+    expect([keepsUptime({}), keepsUptime({ faults: { except: ['crash', 'kill'] } })]).toEqual([true, false]);
+  });
+
   it('never reads a negative time', () => {
     const checks = [always('positive', ({ server }) => server.every(({ state }: any) => state.readingMicros >= 0))];
     const scenario = scenarioOf({ checks });

@@ -31,6 +31,15 @@ describe('a late message', () => {
     expect(arrivals(world, [1_000, 4_000])).toEqual([4_000]);
   });
 
+  it.each([
+    [100_000, 3_100],
+    [3_050, 3_050],
+  ])('can keep its uptime: with a restart at 3000 and a fault until %i, it arrives at %i', (until, expected) => {
+    const crash: Fault = { kind: 'crash', nodes: [1], at: 2_000, until: 3_000 };
+    const world = withMessage({ faults: [{ ...late, keepsUptime: true, until } as Fault, crash] });
+    expect(arrivals(world, [3_010])).toEqual([expected]);
+  });
+
   it("arrives with the first event after the receiver's epoch changes", () => {
     expect(arrivals(withMessage({ faults: [late], nodes: epochOfTimers }), [1_000, 2_000, 3_000])).toEqual([2_000]);
   });

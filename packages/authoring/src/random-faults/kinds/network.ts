@@ -165,16 +165,32 @@ const LINKS: Generators = {
   },
   'late-delivery': {
     frequency: 'often',
-    drawFields(drawing) {
+    draw(drawing) {
       const { random, cluster, at } = drawing;
+      if (cluster.allowsKills === true && random.chance(300_000)) return drawStaleReplies(drawing);
       const nodes = random.chance(500_000) ? drawEveryNode(drawing) : drawNodes(drawing);
       const ppm = random.pick([10_000, 50_000, 200_000]);
       // The fault must last long enough for other faults to change the receivers' state.
       const until = random.int(drawing.until, cluster.endMicros);
-      return { nodes, ppm, changes: random.pick([1, 1, 2, 3]), at, until };
+      return [{ kind: 'late-delivery', nodes, ppm, changes: random.pick([1, 1, 2, 3]), at, until }];
     },
   },
 };
+
+/**
+ * Restarts a server, and delivers some of its old messages at the same uptime as before. A program tends to repeat
+ * itself after a boot, so that's when it reuses an id and may accept a stale reply (Birrell and Nelson, TOCS 1984).
+ */
+function drawStaleReplies(drawing: FaultDrawing): Fault[] {
+  const { random, cluster } = drawing;
+  const nodes = [drawServerId(drawing)];
+  // The second boot must last as long as the first.
+  const at = random.int(1, Math.floor(cluster.endMicros / 2));
+  return [
+    { kind: 'late-delivery', nodes, ppm: 200_000, keepsUptime: true, at: 0, until: cluster.endMicros },
+    { kind: 'kill', nodes, at, until: at + 1 },
+  ];
+}
 
 /** Takes links down several times in a row (Gill et al., Understanding Network Failures in Data Centers, 2011). */
 function drawFlapping(drawing: FaultDrawing): Fault[] {

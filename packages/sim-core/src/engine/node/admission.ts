@@ -75,14 +75,15 @@ export class Admission {
 
   /** Applies `late-delivery` faults: releases the messages that are due, and returns whether to delay this one. */
   #isLate(node: SimNode): boolean {
-    const { queue, network, streams } = this.#world;
+    const { queue, network, streams, nowMicros } = this.#world;
     const { kind, source, ticket, payload } = queue;
-    this.deliverParked(node, node.late.takeDue(node.incarnation));
+    for (const { event, uptimeMicros, latestMicros } of node.late.takeDue(node.incarnation))
+      this.deliverParked(node, [event], Math.max(nowMicros, Math.min(node.bootMicros + uptimeMicros, latestMicros)));
     if (kind !== MESSAGE || ticket === ARRIVED || source === node.id) return false;
     if (network.link(source, node.id).fifo) return false;
-    const changes = node.late.drawChanges(streams.stream(`late-delivery/${node.name}`));
-    if (changes === 0) return false;
-    node.late.hold(this.#poppedEvent(), changes);
+    const fault = node.late.drawFault(streams.stream(`late-delivery/${node.name}`));
+    if (fault === undefined) return false;
+    node.late.hold(this.#poppedEvent(), fault, nowMicros - node.bootMicros);
     this.#world.results.tally.sometimes('effect/late-delivery');
     network.trace?.add('hold', source, node.id, payload as Typed);
     return true;

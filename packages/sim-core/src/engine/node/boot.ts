@@ -18,6 +18,7 @@ export function format({ program, disk, id, options }: SimNode, world: World): v
 /** Boots a node, for the first time or after an outage. Throws ContractError if `start` returns a promise. */
 export function boot(node: SimNode, world: World): void {
   node.bootCount += 1;
+  node.bootMicros = world.nowMicros;
   if (!node.hasPower && node.clock.resetsAtBoot) {
     node.clock.resetMonotonic(world.nowMicros);
     world.results.tally.sometimes('effect/clock-reset');

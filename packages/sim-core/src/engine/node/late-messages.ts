@@ -3,12 +3,15 @@
  * still in the network, so they survive if the node crashes.
  */
 import type { RandomStream } from '../../random/stream.ts';
+import type { Micros } from '../../values/time.ts';
 import type { ParkedEvent } from './work-queue.ts';
 
 /** The fields of a `late-delivery` fault that this file uses. */
 export interface Lateness {
   readonly ppm: number;
   readonly changes?: number;
+  readonly keepsUptime?: boolean;
+  readonly until?: Micros;
 }
 
 /** A node's boot count and epoch (such as its term). `late-delivery` faults delay messages until one changes. */
@@ -20,34 +23,41 @@ export interface Incarnation {
 export interface LateMessage {
   readonly event: ParkedEvent;
   readonly changesLeft: number;
+  /** The message isn't delivered until its receiver has been up for this long, or until `latestMicros`. */
+  readonly uptimeMicros: Micros;
+  readonly latestMicros: Micros;
 }
 
-const NONE: readonly ParkedEvent[] = [];
+const NONE: readonly LateMessage[] = [];
 
 export class LateMessages {
   faults: Lateness[] = [];
   #messages: LateMessage[] = [];
   #seen: Incarnation | undefined = undefined;
 
-  /** Picks how many reboots or epoch changes an arriving message waits for. Returns 0 to deliver it now. */
-  drawChanges(random: RandomStream): number {
-    const fault = this.faults.find(({ ppm }) => random.chance(ppm));
-    return fault === undefined ? 0 : (fault.changes ?? 1);
+  /** Picks the fault that holds an arriving message. Returns undefined to deliver it now. */
+  drawFault(random: RandomStream): Lateness | undefined {
+    return this.faults.find(({ ppm }) => random.chance(ppm));
   }
 
-  hold(event: ParkedEvent, changes: number): void {
-    this.#messages.push({ event, changesLeft: changes });
+  hold(event: ParkedEvent, { changes = 1, keepsUptime, until = Infinity }: Lateness, uptimeMicros: Micros): void {
+    this.#messages.push({
+      event,
+      changesLeft: changes,
+      uptimeMicros: keepsUptime === true ? uptimeMicros : 0,
+      latestMicros: until,
+    });
   }
 
   /** Records the node's current boot and epoch, then removes and returns the messages that have waited long enough. */
-  takeDue(now: Incarnation): readonly ParkedEvent[] {
+  takeDue(now: Incarnation): readonly LateMessage[] {
     if (now.bootCount === this.#seen?.bootCount && now.epoch === this.#seen.epoch) return NONE;
     this.#seen = now;
     const due = this.#messages.filter(({ changesLeft }) => changesLeft === 1);
     this.#messages = this.#messages
       .filter(({ changesLeft }) => changesLeft > 1)
-      .map(({ event, changesLeft }) => ({ event, changesLeft: changesLeft - 1 }));
-    return due.map(({ event }) => event);
+      .map((message) => ({ ...message, changesLeft: message.changesLeft - 1 }));
+    return due;
   }
 
   takeAll(): readonly ParkedEvent[] {

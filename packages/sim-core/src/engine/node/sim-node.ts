@@ -61,6 +61,8 @@ export class SimNode {
   /** Number of active faults that pause the node. */
   pauseCount = 0;
   bootCount = 0;
+  /** The time of the last boot. */
+  bootMicros: Micros = 0;
   /** The `bootCount` at the last disk error. Checkpoints omit it, because it only matters to processes. */
   diskErrorBoot = -1;
   /** See `RuntimeProbe.expectExit`. */
@@ -207,6 +209,7 @@ export class SimNode {
       downCount: this.downCount,
       pauseCount: this.pauseCount,
       bootCount: this.bootCount,
+      bootMicros: this.bootMicros,
       expectedExitCount: this.expectedExitCount,
       hasExited: this.hasExited,
       hasPower: this.hasPower,

@@ -208,6 +208,7 @@ export interface LateDeliveryFault extends NodesFault {
   readonly ppm: number;
   /** How many restarts or epoch changes each message waits for. Default: 1. */
   readonly changes?: number;
+  readonly keepsUptime?: boolean;
 }
 
 const lateDelivery: FaultDefinition<LateDeliveryFault> = {
@@ -225,6 +226,7 @@ const lateDelivery: FaultDefinition<LateDeliveryFault> = {
       default: 1,
       description: 'number of restarts or new epochs (such as Raft terms) to wait for',
     },
+    flag('keepsUptime', 'a message arrives as long after the restart as it would have after the previous boot'),
   ],
   applyToNode(fault, node) {
     node.late.faults.push(fault);
