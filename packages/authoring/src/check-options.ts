@@ -51,6 +51,7 @@ const FAULTS = s.object<FaultOptions>({
     ),
   }),
   orderedWrites: s.trueOrFalse,
+  orderedMessages: s.trueOrFalse,
   atomicFirstBoot: s.trueOrFalse,
   timeouts: s.listOf(DURATION, "a list, such as ['150ms']"),
   until: s.orFunction(s.orNull(DURATION)),
@@ -161,8 +162,10 @@ const DRAWN_RUN = s.object<DrawnRun<unknown>>(
 );
 
 const LINK = s.object(LINK_OPTIONS);
+const { fifo: _fifo, ...NETWORK_OPTIONS } = LINK_OPTIONS;
+const NETWORK = s.object(NETWORK_OPTIONS, { hints: new Map([['fifo', '`faults: { orderedMessages: true }`']]) });
 const RUN_OPTIONS = s.object({
-  network: s.byValue((network) => (network?.defaults ? s.object({ defaults: LINK, links: LIST }) : LINK)),
+  network: s.byValue((network) => (network?.defaults ? s.object({ defaults: LINK, links: LIST }) : NETWORK)),
   disk: DISK_OPTIONS,
   'faults.budget': s.fields({ limits: LIST }, { losesLastCopy: s.callable(), allows: s.callable() }),
 });
@@ -272,13 +275,15 @@ export function checkSupport({ on, namedKinds }: FaultPlan, cluster: Cluster, fa
 }
 
 /** Throws ContractError if a listed fault kind needs a feature that no node has. */
-export function checkNeeds(faults: FaultPlan, cluster: Cluster): void {
+export function checkNeeds(faults: FaultPlan, { atMost: { lost } = {} }: FaultOptions, cluster: Cluster): void {
   const { definitions, namedKinds, maxLost, on } = faults;
-  if (maxLost > 0 && findLosable(faults, cluster.faultTargets(on)) === undefined)
+  const mayLoseReadyMade = lost === undefined && cluster.offTheShelfGroups.length > 0;
+  if (maxLost > 0 && !mayLoseReadyMade && findLosable(faults, cluster.faultTargets(on)) === undefined) {
+    const option = lost === undefined ? "`faults` lists 'lost-member'" : `\`faults.atMost.lost\` is ${lost}`;
     throw new ContractError(
-      `\`faults.atMost.lost\` is ${maxLost}, but no group of your own servers has more than ${maxLost}: ` +
-        'add nodes, or remove the option',
+      `${option}, but no group of your own servers has more than ${maxLost}: add nodes, or remove the option`,
     );
+  }
   for (const { kind, needs, summary } of definitions)
     if (needs !== undefined && namedKinds.includes(kind as FaultKind) && !hasFeature(cluster, needs))
       throw new ContractError(

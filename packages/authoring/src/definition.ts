@@ -5,6 +5,7 @@ import {
   QUIET_LINK,
   SECOND,
   SeededStreams,
+  withOrderedMessages,
   type DrawPurpose,
   type Harms,
   type Micros,
@@ -143,7 +144,7 @@ export class Definition {
       const cluster = this.clusterFor(plan);
       bindNames(this, plan);
       checkSupport(this.faults, cluster, this.faults.fixed);
-      if (typeof options.nodes !== 'function') checkNeeds(this.faults, cluster);
+      if (typeof options.nodes !== 'function') checkNeeds(this.faults, faults, cluster);
       const hasChecks = checks.waits || this.builtInChecksOf(cluster).waits;
       const waits = waitsForChecks(options, faults, { hasChecks, hasDriver }, cluster);
       return { plan, cluster, checks, extension: this.extension, waits };
@@ -221,7 +222,8 @@ export class Definition {
 
   networkFor({ settings }: Plan): NetworkOptions {
     const network = forRun(this.options.network ?? {}, settings);
-    return 'defaults' in network ? network : { defaults: { ...QUIET_LINK, ...network } };
+    const options = 'defaults' in network ? network : { defaults: { ...QUIET_LINK, ...network } };
+    return this.faultOptions.orderedMessages === true ? withOrderedMessages(options) : options;
   }
 
   /**

@@ -42,6 +42,11 @@ export interface FaultOptions<Name extends string = string, Views = any, Setting
    */
   readonly orderedWrites?: boolean;
   /**
+   * Declares that messages from one node to another arrive in the order in which they were sent. They can still be lost
+   * or duplicated. Default: false.
+   */
+  readonly orderedMessages?: boolean;
+  /**
    * Declares that a node's first boot needn't survive a crash or a disk error, because you'd wipe its disk and start
    * over. Random faults then leave that boot alone. Default: false.
    */
@@ -81,7 +86,8 @@ export interface FaultLimits {
   readonly impaired?: number;
   /**
    * Number of servers that may fail and never return. They all belong to one group, which keeps at least one server.
-   * Default: 0, but ready-made servers such as etcd lose a member if they can fail over.
+   * Default: 1 if `kinds` lists `lost-member`, and otherwise 0. Ready-made servers such as etcd lose a member if they
+   * can fail over.
    */
   readonly lost?: number;
   /**

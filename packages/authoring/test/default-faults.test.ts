@@ -1,5 +1,5 @@
 /** Tests the default faults for state machines, the assumptions that limit them, and what barksim says about both. */
-import { learnAndDraw, runSeed, type Fault, type Scenario } from '@barksim/sim-core';
+import { learnAndDraw, runSeed, Timeline, type Fault, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { searchSeeds } from '../../../testing/test-kit.ts';
 import { always, defineScenario, MILLISECOND, program, SECOND, type Node, type ScenarioOptions } from '../src/index.ts';
@@ -54,6 +54,18 @@ describe('by default, a state machine', () => {
 
   it('gets clock steps even if it only reads its wall clock after a fault', () => {
     expect(kindsOf(scenarioOf({}, onMonotonicClock))).toContain('clock-step');
+  });
+
+  it('gets clock resets if it is a low-level program too', () => {
+    const start = () => ({});
+    const server = { kind: 'idle', messageTypes: [], timerTypes: [], start, onMessage() {}, onTimer() {} };
+    expect(kindsOf(scenarioOf({ nodes: { server: [3, server] } }))).toContain('clock-reset');
+  });
+
+  it('gets late messages from before a restart, but only if it may be restarted', () => {
+    const keepsUptime = (options: Options): boolean =>
+      drawPlans(scenarioOf(options)).some((faults) => faults.some((fault) => 'keepsUptime' in fault));
+    expect([keepsUptime({}), keepsUptime({ faults: { except: ['crash', 'kill'] } })]).toEqual([true, false]);
   });
 
   it('never reads a negative time', () => {
@@ -118,11 +130,14 @@ describe('a declared assumption', () => {
     const scenario = scenarioOf({
       nodes: { server: [3, counter] },
       duration: '2s',
-      network: { fifo: true },
-      faults: { except: ['clock-reset'] },
+      faults: { except: ['clock-reset'], orderedMessages: true },
       checks: [always('ordered', ({ server }: any) => server.every(({ state }: any) => state.isOrdered))],
     });
     for (let seed = 0; seed < 100; seed += 1) expect(runSeed(scenario, String(seed)).violations).toEqual([]);
+  });
+
+  it('on ordered messages belongs in `faults`', () => {
+    expect(() => scenarioOf({ network: { fifo: true } as never })).toThrow('faults: { orderedMessages: true }');
   });
 
   it('is refused if no fault would test it', () => {
@@ -151,6 +166,17 @@ it.each([
   expect(runSeed(scenario, '0').violations.length > 0).toBe(startsOver);
 });
 
+describe('listing `lost-member` without a limit', () => {
+  it('loses one server', () => {
+    const lost = drawPlans(scenarioOf({ faults: ['lost-member'] })).flat();
+    expect(new Set(lost.map((fault) => fault.kind === 'lost-member' && fault.nodes.length))).toEqual(new Set([1]));
+  });
+
+  it('is refused if no server would be left', () => {
+    expect(() => scenarioOf({ nodes: { server: onWallClock }, faults: ['lost-member'] })).toThrow('add nodes');
+  });
+});
+
 it('a lost server stays down', async () => {
   const checks = [always('all are up', ({ server }, { view }) => view.nowMicros < 9 * SECOND || server.every(isUp))];
   const scenario = scenarioOf({ faults: { atMost: { lost: 1 } }, checks });
@@ -161,6 +187,13 @@ it('a lost server stays down', async () => {
   expect(plan.faults.map(({ kind }) => kind)).toContain('lost-member');
 });
 
+it('a server is still lost after a checkpoint has been restored', () => {
+  const scenario = scenarioOf({ duration: '1s', faults: [{ kind: 'lost-member', nodes: [1], at: 200 * MILLISECOND }] });
+  const timeline = new Timeline(scenario, '0', { checkpointEvery: 5 });
+  const { view } = timeline.worldAt(timeline.totalEvents);
+  expect([0, 1, 2].map((node) => view.isLost(node))).toEqual([false, true, false]);
+});
+
 function isUp(node: { readonly isUp: boolean }): boolean {
   return node.isUp;
 }
@@ -168,7 +201,7 @@ function isUp(node: { readonly isUp: boolean }): boolean {
 it.each<[Options, string]>([
   [{ faults: { except: ['crash'] } }, 'clocks that start over at a reboot (they need `crash`)'],
   [{}, 'a server that never returns (set `faults.atMost.lost`)'],
-  [{ network: { fifo: true } }, 'reordering, very late messages (`network.fifo` is set)'],
+  [{ faults: { orderedMessages: true } }, 'reordering, very late messages (`orderedMessages` is set)'],
   [{ faults: { except: ['duplication'] } }, 'duplicates (excluded in `faults`)'],
   [{ faults: ['crash'] }, 'power losses (run more seeds); kills, pauses,'],
 ])('a pass with %o says what it did not try: %s', (options, expected) => {
@@ -177,14 +210,30 @@ it.each<[Options, string]>([
   expect(scenario.describeUntried!({})).toContain(expected);
 });
 
+it.each([
+  ['fail', 'power losses, kills, pauses,'],
+  ['kill', 'power losses, pauses,'],
+  ['crash', 'kills, pauses,'],
+] as const)('after a call fault with the action %s, a pass has not tried %s', (action, untried) => {
+  const scenario = scenarioOf();
+  const faults: Fault[] = [{ kind: 'call-fault', nodes: [0], action, at: 0, until: SECOND }];
+  const { coverage } = runSeed(scenario, '0', { plan: { settings: null, faults } });
+  expect(scenario.describeUntried!(coverage)).toMatch(new RegExp(`^${untried}`));
+});
+
 it.each<[Options, Partial<Fault>, string | undefined]>([
   [{}, { kind: 'clock-step', stepMicros: SECOND }, "faults: { atMost: { clockSkew: '250ms' } }"],
   [{}, { kind: 'clock-drift', driftPpm: -80_000 }, 'faults: { atMost: { clockDriftPpm: 200 } }'],
   [{ faults: { atMost: { clockSkew: '1s' } } }, { kind: 'clock-step', stepMicros: SECOND }, 'stay within your'],
-  [{}, { kind: 'late-delivery' }, 'network: { fifo: true }'],
+  [{}, { kind: 'duplication' }, "faults: { except: ['duplication'] }"],
   [{}, { kind: 'crash' }, undefined],
   [{ faults: ['duplication'] }, { kind: 'duplication' }, undefined],
 ])('with %o, a failure that needs %o suggests %s', (options, fault, option) => {
-  const lines = scenarioOf(options).describeAssumptions!({ settings: null, faults: [fault as Fault] });
+  const lines = scenarioOf(options).describeAssumptions!({ settings: null, faults: [fault as Fault] }, () => false);
   expect(lines.slice(-1)).toEqual(option === undefined ? [] : [expect.stringContaining(option)]);
+});
+
+it('a failure that needs reordering suggests ordered messages, whatever its faults are', () => {
+  const lines = scenarioOf().describeAssumptions!({ settings: null, faults: [] }, () => true);
+  expect(lines.at(-1)).toBe('faults: { orderedMessages: true }');
 });

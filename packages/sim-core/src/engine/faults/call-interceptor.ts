@@ -221,6 +221,7 @@ export class CallInterceptor {
     const bootsAgainAtOnce =
       fault.action !== 'pause' && this.#world.bootingNode === node.id && node.state === undefined;
     if (!bootsAgainAtOnce) this.#addEffect({ position, node: node.id });
+    this.#world.results.tally.sometimes(`call-fault/${fault.action}`);
     if (fault.action === 'pause') return pauseNode(node);
     const stop = new StopSignal(lossOf(fault));
     // A process's runtime keeps the signal from its program.
@@ -250,6 +251,7 @@ export class CallInterceptor {
     if (effect === undefined) return;
     this.#endEffect(effect);
     if (effect.holdsSyncs !== true) return;
+    this.#world.results.tally.sometimes('call-fault/crash');
     beginOutage(this.#world.nodes[effect.node]!, lossOf(this.#faultAt(effect.position)), this.#world);
     this.#addEffect({ position: effect.position, node: effect.node });
   }

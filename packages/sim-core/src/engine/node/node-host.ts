@@ -270,6 +270,10 @@ class HostProbe implements RuntimeProbe {
     return this.#world.nodes[node]!.state;
   }
 
+  isLost(node: NodeId): boolean {
+    return this.#world.nodes[node]!.isLost;
+  }
+
   hasOnlyBootFault(): boolean {
     const { fired, faults } = this.#world.faults;
     return fired.length === 1 && precedesBoot(faults[fired[0]!]!);

@@ -58,9 +58,13 @@ export class SimNode {
   downCount = 0;
   /** Whether the machine is on, even if its process has ended. `NodeKind.onMessageAfterEnd` only runs if it is. */
   hasPower = true;
+  /** Whether the node has shut down permanently. */
+  isLost = false;
   /** Number of active faults that pause the node. */
   pauseCount = 0;
   bootCount = 0;
+  /** The time of the last boot. */
+  bootMicros: Micros = 0;
   /** The `bootCount` at the last disk error. Checkpoints omit it, because it only matters to processes. */
   diskErrorBoot = -1;
   /** See `RuntimeProbe.expectExit`. */
@@ -213,9 +217,11 @@ export class SimNode {
       downCount: this.downCount,
       pauseCount: this.pauseCount,
       bootCount: this.bootCount,
+      bootMicros: this.bootMicros,
       expectedExitCount: this.expectedExitCount,
       hasExited: this.hasExited,
       hasPower: this.hasPower,
+      isLost: this.isLost,
       awaitsBoot: this.awaitsBoot,
       parked: this.parked,
       timerReleaseMicros: this.timerReleaseMicros,

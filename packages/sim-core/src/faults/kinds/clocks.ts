@@ -106,10 +106,18 @@ export interface ClockStepFault extends NodesFault {
 /** The largest allowed clock jump. It keeps readings below 2^53, so that they stay exact. */
 const CENTURY: Micros = 3_155_760_000_000_000;
 
+/**
+ * Returns how far random faults may have set back a wall clock at this time. A state machine's starts at 0, and no real
+ * clock shows a negative time. Half is left for drift.
+ */
+export function maxSetbackAt(atMicros: Micros): Micros {
+  return Math.floor(atMicros / 2);
+}
+
 const clockStep: FaultDefinition<ClockStepFault> = {
   kind: 'clock-step',
   family: 'clocks',
-  summary: 'wall clocks jump forward or back; if the fault ends, they return to the right time',
+  summary: 'wall clocks jump forward or back, and stay off by that much until the fault ends',
   source: 'ntpd steps a clock that is off by more than 128 ms (RFC 5905, section 11.3); leap seconds',
   fields: [
     NODES_FIELD,
