@@ -11,6 +11,7 @@ interface Assumption {
 }
 
 const ORDERED: Assumption = { words: 'messages arrive in order', option: 'orderedMessages: true' };
+const WIPED: Assumption = { words: 'a machine is wiped if its first boot fails', option: 'atomicFirstBoot: true' };
 /** The bounds that reports suggest: a generous one for NTP, and the one that Spanner assumes for quartz. */
 const SUGGESTED = { skewMillis: 250, driftPpm: 200 };
 
@@ -56,6 +57,7 @@ export function describeAssumptions(
     `faults: { ${option} }`,
   ];
   const advice = needsReordering() ? suggest(ORDERED) : [];
+  if (faults.some((fault) => 'fromBoot' in fault)) advice.push(...suggest(WIPED));
   for (const { kind, assumption } of DEFAULT_FAULTS) {
     const needed = faults.find((fault) => fault.kind === kind);
     if (assumption === undefined || needed === undefined) continue;
