@@ -414,6 +414,7 @@ export class Guest {
   print(output: string, isDetail = false): void {
     // Code that catches ProcessEnded would not have run in Node.js.
     if (this.isDead) return;
+    if (!isDetail) this.listener.beforeEffect?.();
     const text = mapFiles(stripVTControlCharacters(output), (file) => this.project.toHost(file));
     this.probe.searchForSecrets(text);
     // A real server's proxy process only relays that server's output, so its source lines aren't useful.
