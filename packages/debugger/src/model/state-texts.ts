@@ -53,7 +53,7 @@ export class StateTexts {
   /** Describes a handler call, such as `n1 handles ping from n2: count 0 → 1; after a sync, sends pong to n2`. */
   describeHandling({ change, header, isResumed, sent = [], diskWrites, followed = [] }: Handling): string {
     const { node, hasBooted } = change;
-    const boots = change.before === undefined ? ' starts' : ' restarts';
+    const boots = change.before === undefined ? ' boots' : ' restarts';
     const start = `${node}${hasBooted ? boots : this.#describeTrigger(header, isResumed)}`;
     const changes = this.#listChanges(change, followed, start);
     const written = [...(diskWrites ?? [])].filter((name) => name.startsWith(`${node} `));

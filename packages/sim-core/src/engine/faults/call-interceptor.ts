@@ -336,7 +336,8 @@ export function describeCallFault(fact: CallFaultFact): string {
   const kind = receiver === undefined ? call : `${call} (node ${receiver})`;
   const duration = formatMicros(durationMicros);
   const reply = medium === 'proxied' || medium === 'stream' ? 'the reply to ' : '';
-  const after = `right after ${reply}${kind}`;
+  // A sync takes time, and has only begun when the fault stops its caller.
+  const after = medium === 'file' && /^f?sync /.test(call) ? `during ${kind}` : `right after ${reply}${kind}`;
   switch (action) {
     case 'fail':
       if (medium === 'file') return `gets EIO from ${kind}`;

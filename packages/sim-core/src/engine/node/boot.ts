@@ -1,8 +1,9 @@
 /** Formats new disks and boots nodes. */
 import { ContractError } from '../../validation/contract-error.ts';
+import { RESTART } from '../../events/event-kind.ts';
 import { refusePromises } from '../handlers/moment.ts';
 import { findProgramEnd, type ProgramEnd } from '../handlers/exit-signal.ts';
-import { endOutage, endProgram, stopProgram } from './node-life.ts';
+import { endProgram, stopProgram } from './node-life.ts';
 import type { SimNode } from './sim-node.ts';
 import type { World } from '../world.ts';
 
@@ -53,7 +54,8 @@ export function boot(node: SimNode, world: World): void {
     if (node.state !== undefined || calls.affectedCalls.length === hitCount) return endProgram(node, world, end);
     // A fault has ended the first boot. The next one can't wait, because checks expect every node to have a state.
     stopProgram(node, world, end);
-    return endOutage(node, world);
+    world.queue.push(world.nowMicros, 0, RESTART, node.id, 0, 0, 0, undefined);
+    return;
   }
   node.state = state;
   world.aliasDetector?.scanState(node);

@@ -156,9 +156,9 @@ describe('a fault with `fromBoot`', () => {
     [{ action: 'kill' }, [1, undefined]],
     [{ action: 'fail', occurrence: 2 }, [1, undefined]],
     [{ action: 'crash' }, [1, 2]],
-  ])('interrupts the first start, and the node is up again after one event: %j', (extra, cells) => {
+  ])('interrupts the first start, and the node is up again without a delay: %j', (extra, cells) => {
     const world = worldOf({ programs: [inbox(), installer], faults: [{ ...atBoot, ...extra }] });
-    world.step(0);
+    world.runUntil(0);
     const { disk } = hostOf(world, 1);
     expect([world.view.isUp(1), world.view.bootCountOf(1)]).toEqual([true, 2]);
     expect([disk.cell('header').read(), disk.cell('body').read()]).toEqual(cells);
