@@ -36,8 +36,10 @@ const MAX_PROCESS_ROUNDS = 30;
 /** Probability that a real server's faults are triggered by its I/O and output rather than by its protocol state. */
 const BLACK_BOX_TRIGGERS_PPM = 250_000;
 
-/** The share of runs with a fault at the first boot, and the share with one on an unprofiled file operation. */
-const FILE_FAULT_PPM = 250_000;
+/** The share of runs with a fault at the first boot. It's over before the others start, so it can't mask them. */
+const AT_BOOT_PPM = 500_000;
+/** The share of runs with a fault on a file operation that the profiling run didn't make. */
+const UNPROFILED_PPM = 250_000;
 
 interface RunOptions {
   readonly allowed: FaultPlan;
@@ -99,11 +101,11 @@ export function drawFileFaults(
 ): { atBoot: Fault[]; unprofiled: Fault[] } {
   const random = streams.stream('faults/files');
   const isAllowed = run.allowed.draws('call-fault') && runMixOf(run.allowed, streams.seed, run.targets).sort !== 'calm';
-  const draw = (faultsOf: (targeter: CallTargeter) => Fault[]): Fault[] =>
-    isAllowed && random.chance(FILE_FAULT_PPM) ? faultsOf(new CallTargeter(runTargetsOf(run))) : [];
+  const draw = (ppm: number, faultsOf: (targeter: CallTargeter) => Fault[]): Fault[] =>
+    isAllowed && random.chance(ppm) ? faultsOf(new CallTargeter(runTargetsOf(run))) : [];
   return {
-    atBoot: draw((targeter) => targeter.drawAtBoot(random, bootMicros)),
-    unprofiled: draw((targeter) => targeter.drawUnprofiled(random)),
+    atBoot: draw(AT_BOOT_PPM, (targeter) => targeter.drawAtBoot(random, bootMicros)),
+    unprofiled: draw(UNPROFILED_PPM, (targeter) => targeter.drawUnprofiled(random)),
   };
 }
 

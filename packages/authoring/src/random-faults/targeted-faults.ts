@@ -83,8 +83,8 @@ const VARIANTS: readonly Variant[] = [
 const FILE_ACTIONS: readonly CallAction[] = ['kill', 'crash', 'crash', 'fail', 'cut-write'];
 /** Guesses at how many calls a recovery makes, because the profiling run has none. */
 const RECOVERY_CALL_COUNTS = [4, 8, 16, 64];
-/** Guesses at how many calls of one kind a first boot makes. */
-const BOOT_CALL_COUNTS = [2, 8, Infinity];
+/** A first boot's calls are equally likely targets, except that no kind of call gets more than this many shares. */
+const MAX_BOOT_SHARES = 8;
 /** Guesses at how many kinds of file operations a run makes that the profiling run didn't. */
 const UNPROFILED_KIND_COUNTS = [1, 4, 8];
 
@@ -96,7 +96,7 @@ export interface TargetingOptions extends Pick<
   FaultTargets,
   'groups' | 'servers' | 'ownServers' | 'endMicros' | 'nodeKinds'
 > {
-  readonly profile: Pick<ActivityProfile, 'calls' | 'timeouts' | 'work' | 'diskUsers'>;
+  readonly profile: Pick<ActivityProfile, 'calls' | 'bootEndMicros' | 'timeouts' | 'work' | 'diskUsers'>;
   /** The actions that the scenario allows for stopping a node. */
   readonly stops: readonly CallAction[];
   readonly survivors: SurvivorOptions;
@@ -185,10 +185,14 @@ export class CallTargeter {
    */
   #drawTearing(random: RandomStream): CallFault {
     const fault = this.#draw(random, { call: random.pick(this.#tearable), actions: ['crash'] });
+    const durationMicros = random.int(MILLISECOND, 10 * MILLISECOND);
+    return this.#withPartialLoss(random, { ...fault, durationMicros });
+  }
+
+  #withPartialLoss(random: RandomStream, fault: CallFault): CallFault {
     const choices = listSurvivors(fault.nodes, this.#options.survivors);
     const partial = choices.filter((survives) => survives !== 'nothing' && survives !== 'everything');
-    const durationMicros = random.int(MILLISECOND, 10 * MILLISECOND);
-    return { ...fault, durationMicros, ...(partial.length > 0 && { survives: random.pick(partial) }) };
+    return partial.length > 0 ? { ...fault, survives: random.pick(partial) } : fault;
   }
 
   /** Crashes callees right after they acknowledge a write. Returns no faults for most runs (see `CALLEE_CRASHES`). */
@@ -240,20 +244,24 @@ export class CallTargeter {
 
   /** Returns a fault on a file operation of the first boot, or an empty list if there is none to disrupt. */
   drawAtBoot(random: RandomStream, until: Micros): CallFault[] {
-    const countAtBoot = ({ times }: ProfiledCall): number => times.filter((time) => time <= 0).length;
     const { profile, stops } = this.#options;
-    const calls = profile.calls.filter((call) => call.medium === 'file' && countAtBoot(call) > 0);
+    const countAtBoot = (call: ProfiledCall): number =>
+      Math.ceil(
+        call.times.filter((time) => time <= (profile.bootEndMicros ?? 0)).length / this.#callersOf(call).length,
+      );
+    const calls = profile.calls
+      .filter((call) => call.medium === 'file' && this.#callersOf(call).length > 0)
+      .flatMap((call) => Array<ProfiledCall>(Math.min(countAtBoot(call), MAX_BOOT_SHARES)).fill(call));
     // A program may react to a disk error much later, so it's always restarted before the test's setup.
     const actions = FILE_ACTIONS.filter((action) => stopsCaller(action) || stops.includes('kill'));
-    return this.#drawOnFile(random, calls, actions, (call, action) => {
-      // The count includes the setup's calls, which come too late for this fault, so favor the first ones.
-      const count = Math.min(
-        Math.ceil(countAtBoot(call) / this.#callersOf(call).length),
-        random.pick(BOOT_CALL_COUNTS),
-      );
-      const restart = !stopsCaller(action) && { restartAfterMicros: until };
-      return { call: call.kind, occurrence: random.int(1, count), ...restart, fromBoot: true, at: 0, until };
-    });
+    return this.#drawOnFile(random, calls, actions, (call, action) => ({
+      call: call.kind,
+      occurrence: random.int(1, countAtBoot(call)),
+      ...(!stopsCaller(action) && { restartAfterMicros: until }),
+      fromBoot: true,
+      at: 0,
+      until,
+    }));
   }
 
   /** Returns a fault on a file operation that the profiling run didn't make, in case this run makes one. */
@@ -292,9 +300,10 @@ export class CallTargeter {
     if (choices.length === 0) return [];
     const { call, action } = random.pick(choices);
     const nodes = [random.pick(this.#callersOf(call))];
-    return [
-      { kind: 'call-fault', nodes, action, ...this.#drawDuration(random, call, action), ...select(call, action) },
-    ];
+    const duration = this.#drawDuration(random, call, action);
+    const fault: CallFault = { kind: 'call-fault', nodes, action, ...duration, ...select(call, action) };
+    // These operations get few tries, so favor the power losses that do the most damage.
+    return [action === 'crash' && random.chance(500_000) ? this.#withPartialLoss(random, fault) : fault];
   }
 
   /** Counts the calls from just after `at` until the faults end. That leaves out the first boot and the setup. */

@@ -7,7 +7,10 @@ import { sleep } from '../watch/waiting.ts';
 import type { ClientHost } from './cluster-client.ts';
 import { HttpPool, type HttpResult } from './http-pool.ts';
 
-type ClusterAccess = Pick<ClientHost, 'nowMicros' | 'countFaultChanges' | 'send' | 'sleep' | 'membersOf' | 'describe'>;
+type ClusterAccess = Pick<
+  ClientHost,
+  'nowMicros' | 'countFaultChanges' | 'isUndisturbed' | 'send' | 'sleep' | 'membersOf' | 'describe'
+>;
 
 /** Returns a client's clock and network functions. `track` wraps each request to detect a missing `await`. */
 export function clusterAccessOf(
@@ -19,6 +22,7 @@ export function clusterAccessOf(
   return {
     nowMicros: () => guest.clock.eventMicros,
     countFaultChanges: () => guest.probe.countFaultChanges(),
+    isUndisturbed: () => guest.probe.isUndisturbed(),
     send: (request, timeoutMicros) => track(pool.send(request, timeoutMicros)),
     sleep: (micros) => sleep(guest, micros),
     membersOf: (group) => groups[group]!.map((node) => hostNames[node]!).filter((member) => !isLost(guest, member)),
@@ -36,7 +40,8 @@ export function isLost({ probe, options }: Guest, name: string): boolean {
 /** Describes a member's ports and last output, to help diagnose a cluster that doesn't serve requests. */
 function describeMember({ probe, options, mask }: Guest, member: string): string {
   const id = options.hostNames.indexOf(member);
-  const state = probe.lastStateOf(id) as ProcessState;
+  const state = probe.lastStateOf(id) as ProcessState | undefined;
+  if (state === undefined) return `${member} has exited each time that it started.`;
   const processes = probe.stateOf(id) === undefined ? {} : { [member]: NODE_PROCESS.inspector.statusOf!(state) };
   const output = watchedOf(findMachine(state)!.main).lastOutput.describe();
   return mask(`${describePorts({ processes }, member)} (${output})`);

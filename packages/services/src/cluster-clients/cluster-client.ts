@@ -26,6 +26,8 @@ export interface ClientHost {
   membersOf(group: string): readonly string[];
   /** Describes which ports a node is listening on, and what it last printed. */
   describe(member: string): string;
+  /** Whether the run has had no fault so far. */
+  isUndisturbed(): boolean;
   /** Ends the run with a usage error. */
   refuse(problem: string): never;
 }
@@ -142,7 +144,10 @@ export class ClusterClient {
     return this.host.nowMicros() + Math.min(START.limitMicros, this.host.recoveryLimitMicros / 2);
   }
 
-  /** Retries until `call` succeeds, or reports a usage error. `what` describes the call, such as `a write`. */
+  /**
+   * Retries until `call` succeeds. Giving up is a usage error, unless a fault has hit the first boot. `what` describes
+   * the call, such as `a write`.
+   */
   async waitFor(what: string, call: Try): Promise<void> {
     const endMicros = this.#deadlineMicros();
     for (;;) {
@@ -150,6 +155,8 @@ export class ClusterClient {
       if (hasSuccess(replies)) return;
       if (this.host.nowMicros() >= endMicros) {
         const details = this.members.map((member) => `\n  | ${this.host.describe(member)}`).join('');
+        if (!this.host.isUndisturbed())
+          throw new Error(`${what} never succeeds (${describeReplies(replies)})${details}`);
         this.host.refuse(
           `${what} never succeeds, even without faults (${describeReplies(replies)}). Check that the program ` +
             `serves this port and request, and that its \`args\` let the nodes form a cluster.${details}`,

@@ -108,6 +108,11 @@ export function findStore(functions: TestFunctions): Store | undefined {
   return listFunctions(functions).flatMap((each) => storesOfFunctions.get(each) ?? [])[0];
 }
 
+/** Whether the setup comes from `httpKeyValue`, which retries its requests, so that faults may interrupt it. */
+export function hasRetryingSetup({ setup }: TestFunctions): boolean {
+  return setup !== undefined && storesOfFunctions.has(setup);
+}
+
 /** Whether the final check is known to detect total data loss, because it reads the key that the setup wrote. */
 export function noticesLoss({ setup, finalCheck }: TestFunctions): boolean {
   return [setup, finalCheck].every((each) => each !== undefined && storesOfFunctions.has(each));

@@ -127,6 +127,8 @@ function testerOf({ roster }: Cluster): number {
 
 interface FinishedTest {
   readonly pace: Pace;
+  /** When faults at the first boot would have to stop, which is usually when the setup started. */
+  readonly bootedMicros: Micros;
   /** When the steps started and ended in the profiling run. */
   readonly fromMicros: Micros;
   readonly untilMicros: Micros;
@@ -165,9 +167,15 @@ function finishTest(
   if (isReady() && !isChecking()) waitFor(isChecking, plannedMicros, plannedMicros + SPARE_MICROS);
   const { readyMicros = lateMicros, checkingSinceMicros = run.nowMicros, stepMicros = {} } = progressOf(run.view) ?? {};
   run.runUntil(checkingSinceMicros + CHECK_MICROS);
-  const { unreplayed, replayedMicros = readyMicros } = progressOf(run.view) ?? {};
+  const { unreplayed, replayedMicros = readyMicros, setupSinceMicros = readyMicros } = progressOf(run.view) ?? {};
   const pace = { ports, readyMicros: readyMicros - lateMicros, stepMicros, ...(unreplayed && { unreplayed }) };
-  return { pace, fromMicros: readyMicros, replayedMicros, untilMicros: checkingSinceMicros };
+  return {
+    pace,
+    bootedMicros: setupSinceMicros,
+    fromMicros: readyMicros,
+    replayedMicros,
+    untilMicros: checkingSinceMicros,
+  };
 }
 
 function withElectionTimeout(profile: ServiceProfile, run: ProfilingRun, setup: ServiceSetup): ServiceProfile {
@@ -202,8 +210,13 @@ function runProfiling<Result>(
         ...call,
         times: call.times.filter((time) => time < test.untilMicros).map((time) => time - test.replayedMicros),
       }));
+      const bootEndMicros = test.bootedMicros - test.replayedMicros;
       const longTimers = timers.conclude(run, test.fromMicros, findReplicated(traffic, setup.cluster).length > 0);
-      return withElectionTimeout({ ...activity, calls, pace: test.pace, longTimers, usual, traffic }, run, setup);
+      return withElectionTimeout(
+        { ...activity, calls, bootEndMicros, pace: test.pace, longTimers, usual, traffic },
+        run,
+        setup,
+      );
     });
   } finally {
     run.dispose();

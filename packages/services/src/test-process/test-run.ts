@@ -19,7 +19,7 @@ import { mayBeSuccess } from '@barksim/wire';
 import { Bursts } from '../cluster-clients/bursts.ts';
 import { CLIENT_HOST, type ClientContext } from '../cluster-clients/cluster-client.ts';
 import { clusterAccessOf, isLost } from '../cluster-clients/client-host.ts';
-import { findStore } from '../cluster-clients/http-key-value.ts';
+import { findStore, hasRetryingSetup } from '../cluster-clients/http-key-value.ts';
 import { REPLAY, type ReplayContext } from '../recorded-requests/recorded-requests.ts';
 import { titleOfError } from '../rules/error-title.ts';
 import { ScriptPlayer, type ScriptedTesterOptions } from '../serial-runs/script-player.ts';
@@ -121,6 +121,7 @@ export class TestRun {
     // `serialRuns` intercepts the steps' requests to send them itself. That makes the steps throw, so ignore errors.
     const player = script && new ScriptPlayer(guest, script, (step) => this.#call(step).catch(() => {}));
     if (this.#options.watchesSteps) this.#watch = new StepWatch(guest, this.#options);
+    if (!hasRetryingSetup(functions)) this.#update({ setupSinceMicros: this.#nowMicros });
     if (setup !== undefined) await this.#setUp(() => setup(this.#context));
     this.#update({ readyMicros: this.#nowMicros, problem: 'the workload has not finished' });
     if (player !== undefined) {

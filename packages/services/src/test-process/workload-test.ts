@@ -29,7 +29,7 @@ import {
   type WorldView,
 } from '@barksim/sim-core';
 import { planBursts } from '../cluster-clients/bursts.ts';
-import { findStore } from '../cluster-clients/http-key-value.ts';
+import { findStore, hasRetryingSetup } from '../cluster-clients/http-key-value.ts';
 import { drawValueBytes } from '../cluster-clients/value-padding.ts';
 import { SERVICE_FAULTS } from '../faults/kinds/all.ts';
 import { profileOf } from '../profile/learn-profile.ts';
@@ -95,6 +95,7 @@ export class WorkloadTest implements Driver {
   readonly simplifications: readonly Simplification[];
   readonly #scenario: ServiceScenario;
   readonly #hasFinalCheck: boolean;
+  readonly #hasRetryingSetup: boolean;
   readonly #maxValueBytes: number;
   readonly #shape: Omit<WorkloadShape, keyof Timing>;
   readonly #needsOf: FindNeeds;
@@ -105,6 +106,7 @@ export class WorkloadTest implements Driver {
     this.program = program;
     this.#scenario = scenario;
     this.#hasFinalCheck = functions.finalCheck !== undefined;
+    this.#hasRetryingSetup = hasRetryingSetup(functions);
     this.#shape = { names: Object.keys(functions.workload ?? {}), maxClients, maxSteps, maxPauseMicros };
     this.#needsOf = needsOf;
     this.#maxValueBytes = findStore(functions)?.maxValueBytes ?? 0;
@@ -147,7 +149,14 @@ export class WorkloadTest implements Driver {
       ([from, to]) => from !== TEST_NODE && groups.includes(to),
     );
     const moved = movePlan(plan, startDelayMicros);
-    return { ...moved, workload: { ...moved.workload!, startDelayMicros, ...(hasCallers && { isSetupAtRisk: true }) } };
+    return {
+      ...moved,
+      workload: {
+        ...moved.workload!,
+        startDelayMicros,
+        ...(hasCallers && !this.#hasRetryingSetup && { isSetupAtRisk: true }),
+      },
+    };
   }
 
   addProfilingWork(idle: Plan, streams: RandomStreams): Plan {
@@ -233,6 +242,8 @@ export class WorkloadTest implements Driver {
     });
     const options: ScriptedTesterOptions = {
       ...workload,
+      // The fault can then also hit whatever a store creates on its first request.
+      ...(this.#hasRetryingSetup && { startDelayMicros: 0 }),
       settings,
       servers: starts.map(({ server }) => server),
       healthChecks: starts.flatMap(({ server, path }) => (path === undefined ? [] : `http://${server}${path}`)),

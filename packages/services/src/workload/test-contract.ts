@@ -31,6 +31,8 @@ export interface TesterOptions extends Pick<Plan, 'settings'>, Omit<Workload, 'p
 export interface TestProgress extends Pick<Workload, 'unreplayed'> {
   /** Whether the test is still waiting for a health check (a node's `ready` URL) to pass. */
   readonly isWaitingForReady?: boolean;
+  /** When the setup began, if faults mustn't interrupt it. */
+  readonly setupSinceMicros?: Micros;
   /** When the setup ended. */
   readonly readyMicros?: Micros;
   /** When the test finished replaying the recorded requests in their original order. */
