@@ -27,24 +27,6 @@ describe('a deploy', () => {
     expect(report.violations).toEqual([]);
   });
 
-  it('grants a grace period of 30 seconds, even if that is after its end', async () => {
-    const main = `${STAYS} process.on('SIGTERM', () => setInterval(() => console.log('stops'), 14_000));`;
-    const options = { faults: [deploy({ until: 3 * SECOND })], durationMicros: 45 * SECOND };
-    const { output } = await runPrograms({ main }, options);
-    const killed = expect.stringContaining('SIGKILL');
-    expect(output['main']).toEqual(['starts', 'gets SIGTERM', 'stops', 'stops', killed, 'starts']);
-  });
-
-  it.each([
-    [['deploy', 'pause'], false],
-    [['deploy', 'kill'], true],
-  ] as const)('among the faults %j kills a program that is slow to stop: %s', async (faults, isKilled) => {
-    const main = processOf('main', `${STAYS} process.on('SIGTERM', () => setTimeout(process.exit, 3_500));`);
-    const reports = await runsWith('deploy', defineScenario({ name: 'slow', nodes: { main }, faults }), 3);
-    expect(reports.some(({ coverage }) => 'effect/deploy' in coverage)).toBe(true);
-    expect(reports.some(({ coverage }) => 'fault/deploy-had-to-kill' in coverage)).toBe(isKilled);
-  });
-
   it('still reports an error in the signal handler', async () => {
     const main = `${STAYS} process.on('SIGTERM', () => server.close());`;
     const { report } = await runPrograms({ main }, { faults: [deploy()] });

@@ -258,11 +258,7 @@ function drawBusyDeploy(random: RandomStream, options: FocusOptions, { turn }: F
   const { deployed = [] } = options;
   const slowCalls = drawSlowCalls(random, options);
   if (deployed.length === 0 || slowCalls.length === 0) return [];
-  const cluster = {
-    ...options,
-    allowsKills: options.stops.includes('kill'),
-    deployed: [deployed[turn % deployed.length]!],
-  };
+  const cluster = { ...options, deployed: [deployed[turn % deployed.length]!] };
   return [...slowCalls, ...generate('deploy', random, cluster, drawEarlyTime(random, options))];
 }
 

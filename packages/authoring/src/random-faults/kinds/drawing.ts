@@ -18,7 +18,7 @@ export interface SwarmCluster {
   readonly servers: readonly NodeId[];
   /** Whether faults on individual nodes only target servers. Default: false. */
   readonly sparesClients?: boolean;
-  /** Whether other faults may kill a process, as after a disk error or a short grace period. Default: false. */
+  /** Whether a `disk-full` fault may restart a Linux program. Default: false. */
   readonly allowsKills?: boolean;
   /** Roles that faults may target. A role that is listed twice is targeted twice as often. */
   readonly roles: readonly string[];

@@ -42,14 +42,14 @@ export const PROCESSES: Generators = {
       if (deployed.length === 0) return [];
       const { nodes, versions } = random.pick(deployed);
       const mayMove = !nodes.some((node) => cluster.fixedAddresses?.includes(node));
+      // A correct program may need its full grace period, so grant as much of it as the run allows.
       const graceMicros = Math.min(USUAL_GRACE, Math.floor(endMicros / 2));
       const latest = Math.floor(((endMicros - graceMicros) * 3) / 4);
       return [
         {
           kind: 'deploy',
           nodes: random.chance(200_000) ? [random.pick(nodes)] : nodes,
-          // A shorter grace period fits into the run, but an early SIGKILL is a kill that the system has to survive.
-          ...(cluster.allowsKills === true && { graceMicros }),
+          graceMicros,
           ...(random.chance(500_000) && mayMove && { changesAddress: true }),
           ...(versions.length > 0 && random.chance(700_000) && { version: random.pick(versions) }),
           at: at <= latest ? at : random.int(0, latest),

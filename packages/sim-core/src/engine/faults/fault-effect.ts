@@ -38,13 +38,13 @@ export interface FaultEffect<F = any> {
   problem?(fault: F, world: World): string | undefined;
   applyToLink?(fault: F, link: Link, world: World): void;
   /**
-   * The times at which the fault heals, in ascending order. The fault ends at the last one, and the list may get
-   * shorter over time. An empty list means never. Default: the fault ends at `until`.
+   * The times at which a link fault heals in steps, in ascending order. The fault ends at the last one. An empty list
+   * means never. Default: the fault ends at `until`.
    */
   healingInstants?(fault: F, world: World): readonly Micros[];
   /**
-   * Returns the links to heal at the current time, skipping any that have never been used. Called at each of the
-   * `healingInstants` but the last.
+   * Returns the links to heal at the current time, skipping any that have never been used. Required with
+   * `healingInstants`, and called at each of those times.
    */
   healingLinks?(fault: F, world: World): readonly Link[];
   applyToDisk?(fault: F, disk: SimDisk, node: SimNode, world: World): void;

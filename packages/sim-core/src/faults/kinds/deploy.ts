@@ -12,10 +12,7 @@ import type { FaultDefinition } from '../fault-definition.ts';
 import { flag, optional } from '../fault-fields.ts';
 import { findUnknownVersion } from './crashes.ts';
 
-/**
- * Replaces instances one at a time, skipping any whose turn comes too close to `until`. The default grace period is
- * longer than most runs, so an instance that is still stopping at `until` gets the rest of it.
- */
+/** Replaces instances one at a time, skipping any whose grace period wouldn't end before `until`. */
 export interface DeployFault extends FaultWindow {
   readonly kind: 'deploy';
   readonly nodes: readonly Target[];
@@ -42,7 +39,7 @@ export const deploy: FaultDefinition<DeployFault> = {
       type: 'micros',
       default: null,
       description: 'time from SIGTERM to SIGKILL',
-      details: 'if omitted: 30 s, even if that is after `until`',
+      details: "if omitted: 30 s or half the fault's duration, whichever is shorter",
     },
     flag('changesAddress', 'each node gets a new IP address'),
     optional('version', 'text', 'the version to deploy', 'the current version'),
@@ -51,25 +48,15 @@ export const deploy: FaultDefinition<DeployFault> = {
   impairs: ({ nodes }) => nodes,
   problem: findUnknownVersion,
   inWords(fault, namesOf) {
-    const { nodes, graceMicros = USUAL_GRACE, changesAddress = false, version } = fault;
+    const { nodes, changesAddress = false, version } = fault;
     const begin = `a ${nodes.length > 1 ? 'rolling ' : ''}deploy of ${namesOf(nodes)} begins`;
-    const graceSeconds = Math.round(graceMicros / MILLISECOND) / (SECOND / MILLISECOND);
+    const graceSeconds = Math.round(graceOf(fault) / MILLISECOND) / (SECOND / MILLISECOND);
     const asVersion = version === undefined ? '' : ` as version ${version}`;
     const withAddress = changesAddress ? ' with a new address' : '';
     return `${begin}: SIGTERM, then SIGKILL ${graceSeconds}s later, then a restart${asVersion}${withAddress}`;
   },
   begin: (fault, nodes, world) => takeStep(fault, 0, nodes, world),
   step: takeStep,
-  healingInstants(fault, { faults, nodes, nowMicros }) {
-    const { until, graceMicros } = fault;
-    if (until === undefined) return [];
-    const label = faults.labelOf(fault);
-    const isStopping = nodes.some(
-      ({ replacement }) => replacement?.label === label && replacement.phase === 'stopping',
-    );
-    const mayEndLate = graceMicros === undefined && (nowMicros < until || isStopping);
-    return mayEndLate ? [until, until + USUAL_GRACE] : [until];
-  },
   end(fault, nodes, world) {
     for (const node of nodes) {
       if (node.replacement?.label !== world.faults.labelOf(fault)) continue;
@@ -79,9 +66,8 @@ export const deploy: FaultDefinition<DeployFault> = {
   },
 };
 
-/** Returns the time by which the last instance must have received SIGTERM. */
-function latestStopOf({ at, until = Infinity, graceMicros }: DeployFault): Micros {
-  return until - (graceMicros ?? Math.min(USUAL_GRACE, Math.floor((until - at) / 2)));
+function graceOf({ at, until = Infinity, graceMicros }: DeployFault): Micros {
+  return graceMicros ?? Math.min(USUAL_GRACE, Math.floor((until - at) / 2));
 }
 
 /** Advances the deploy by one step. `position` is the index of the node being replaced. */
@@ -95,13 +81,13 @@ function takeStep(fault: DeployFault, position: number, nodes: readonly SimNode[
 
 /** Starts replacing a node, unless one of its peers is down or being replaced. Returns false to skip the node. */
 function tryToStart(fault: DeployFault, node: SimNode, world: World): boolean {
-  const stopAtMicros = world.nowMicros + STEP_MICROS;
-  if (node.hasExited || node.nodeKind.askToStop === undefined || stopAtMicros >= latestStopOf(fault)) return false;
+  const killAtMicros = world.nowMicros + STEP_MICROS + graceOf(fault);
+  if (node.hasExited || node.nodeKind.askToStop === undefined || killAtMicros >= (fault.until ?? Infinity))
+    return false;
   const group = world.nodes.filter(({ program, hasExited }) => program.kind === node.program.kind && !hasExited);
   if (!group.every(({ isUp, replacement }) => isUp && replacement === undefined)) return true;
-  const { graceMicros = USUAL_GRACE, changesAddress = false, version } = fault;
+  const { changesAddress = false, version } = fault;
   const label = world.faults.labelOf(fault);
-  const killAtMicros = stopAtMicros + graceMicros;
   node.replacement = { label, phase: 'leaving', killAtMicros, hasListened: listens(node), changesAddress, version };
   return true;
 }
