@@ -48,6 +48,11 @@ function checkEntry(id) {
   if (!isGood) throw new Error(text);
 }
 
+/** Unlike `replay`, the check also fails if a server's saved replies are out of date. */
+function passesCheck(id) {
+  return spawnSync(process.execPath, [MAIN, 'gallery', id, '--check']).status === 0;
+}
+
 /** Whether the file still has the same run, and its story has the same wording. */
 function replaysExactly(file, folder) {
   const { saved, fingerprint, violations, story } = resultOf('replay', file, `--out=${folder}`);
@@ -60,10 +65,9 @@ function renewDefect(id, folder) {
   const file = path.resolve('failure.json');
   const old = fs.existsSync(file) ? readJson(file) : undefined;
   const shrink = (large) => resultOf('shrink', large, `--out=${folder}`).file;
-  if (old === undefined || !replaysExactly(file, folder)) {
-    const small = (old && shrink(file)) ?? shrink(findFailure(id, old?.violation.property, folder));
-    fs.writeFileSync(file, `${JSON.stringify({ ...readJson(small), lastEvents: [] }, undefined, 2)}\n`);
-  }
+  if (old !== undefined && replaysExactly(file, folder) && passesCheck(id)) return file;
+  const small = (old && shrink(file)) ?? shrink(findFailure(id, old?.violation.property, folder));
+  fs.writeFileSync(file, `${JSON.stringify({ ...readJson(small), lastEvents: [] }, undefined, 2)}\n`);
   checkEntry(id);
   return file;
 }
