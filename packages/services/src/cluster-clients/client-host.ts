@@ -7,10 +7,7 @@ import { sleep } from '../watch/waiting.ts';
 import type { ClientHost } from './cluster-client.ts';
 import { HttpPool, type HttpResult } from './http-pool.ts';
 
-type ClusterAccess = Pick<
-  ClientHost,
-  'nowMicros' | 'countFaultChanges' | 'isUndisturbed' | 'send' | 'sleep' | 'membersOf' | 'describe'
->;
+type ClusterAccess = Pick<ClientHost, 'nowMicros' | 'countFaultChanges' | 'send' | 'sleep' | 'membersOf' | 'describe'>;
 
 /** Returns a client's clock and network functions. `track` wraps each request to detect a missing `await`. */
 export function clusterAccessOf(
@@ -22,7 +19,6 @@ export function clusterAccessOf(
   return {
     nowMicros: () => guest.clock.eventMicros,
     countFaultChanges: () => guest.probe.countFaultChanges(),
-    isUndisturbed: () => guest.probe.isUndisturbed(),
     send: (request, timeoutMicros) => track(pool.send(request, timeoutMicros)),
     sleep: (micros) => sleep(guest, micros),
     membersOf: (group) => groups[group]!.map((node) => hostNames[node]!).filter((member) => !isLost(guest, member)),

@@ -26,8 +26,8 @@ export interface ClientHost {
   membersOf(group: string): readonly string[];
   /** Describes which ports a node is listening on, and what it last printed. */
   describe(member: string): string;
-  /** Whether the run has had no fault so far. */
-  isUndisturbed(): boolean;
+  /** If the run has a fault at a node's first boot, the time by which that node has restarted. */
+  readonly bootFaultEndMicros?: Micros | undefined;
   /** Ends the run with a usage error. */
   refuse(problem: string): never;
 }
@@ -149,14 +149,16 @@ export class ClusterClient {
    * the call, such as `a write`.
    */
   async waitFor(what: string, call: Try): Promise<void> {
-    const endMicros = this.#deadlineMicros();
+    const { bootFaultEndMicros, recoveryLimitMicros } = this.host;
+    const hasFault = bootFaultEndMicros !== undefined;
+    const endMicros = hasFault ? bootFaultEndMicros + recoveryLimitMicros : this.#deadlineMicros();
     for (;;) {
+      const triedMicros = this.host.nowMicros();
       const replies = await this.#tryMembers(call);
       if (hasSuccess(replies)) return;
-      if (this.host.nowMicros() >= endMicros) {
+      if ((hasFault ? triedMicros : this.host.nowMicros()) >= endMicros) {
         const details = this.members.map((member) => `\n  | ${this.host.describe(member)}`).join('');
-        if (!this.host.isUndisturbed())
-          throw new Error(`${what} never succeeds (${describeReplies(replies)})${details}`);
+        if (hasFault) throw new Error(`${what} never succeeds (${describeReplies(replies)})${details}`);
         this.host.refuse(
           `${what} never succeeds, even without faults (${describeReplies(replies)}). Check that the program ` +
             `serves this port and request, and that its \`args\` let the nodes form a cluster.${details}`,

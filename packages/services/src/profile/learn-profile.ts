@@ -127,7 +127,7 @@ function testerOf({ roster }: Cluster): number {
 
 interface FinishedTest {
   readonly pace: Pace;
-  /** When faults at the first boot would have to stop, which is usually when the setup started. */
+  /** The end of the first boot: when the setup started, or when it ended if it can survive faults. */
   readonly bootedMicros: Micros;
   /** When the steps started and ended in the profiling run. */
   readonly fromMicros: Micros;

@@ -57,6 +57,13 @@ const MISSING_AWAIT =
   'add `await`, and use `for … of` instead of every() or forEach() with an async function. ' +
   'If you race requests on purpose, abort the slower ones';
 
+interface SetupFailure {
+  readonly problem: string;
+  /** The error without its ids, and the number of successful HTTP responses before it. */
+  readonly title: string;
+  readonly successCount: number;
+}
+
 export class TestRun {
   readonly pendingFetches = new PendingFetches();
   readonly #guest: Guest;
@@ -94,6 +101,7 @@ export class TestRun {
         history,
         refuse,
         recoveryLimitMicros: options.recoveryLimitMicros,
+        bootFaultEndMicros: options.startDelayMicros,
         expectsFreshReads: options.expectsFreshReads,
         valueBytes: options.valueBytes ?? 0,
         findStore: () => findStore(this.#functions),
@@ -166,29 +174,51 @@ export class TestRun {
     }
   }
 
+  /** Never returns if the setup fails. */
   async #setUp(setup: () => unknown): Promise<void> {
-    let problem: string | undefined = 'it has not returned';
-    const done = (async () => setup())().then(
-      () => (problem = undefined),
-      (error: unknown) => (problem = this.#describe(error)),
-    );
-    await waitAtMost(this.#guest, done, SETUP_LIMIT_MICROS);
-    if (problem !== undefined && this.#options.isSetupAtRisk) this.#skipWorkload(problem);
-    else
-      this.#guest.use(({ probe }) => probe.always(problem === undefined, 'setup', 'the setup succeeds', problem ?? ''));
-    if (problem !== undefined) await new Promise(() => {});
+    const failure = await this.#trySetup(setup);
+    const mayBeTemporary = this.#options.startDelayMicros !== undefined && !hasRetryingSetup(this.#functions);
+    if (failure !== undefined && mayBeTemporary && !(await this.#failsAlike(setup, failure)))
+      this.#update({ checkingSinceMicros: this.#nowMicros, problem: null });
+    else this.#guest.use(({ probe }) => probe.always(!failure, 'setup', 'the setup succeeds', failure?.problem ?? ''));
+    if (failure !== undefined) await new Promise(() => {});
   }
 
-  /** Ends the test with a warning. Retrying the setup wouldn't prove anything, because it needn't be idempotent. */
-  #skipWorkload(problem: string): void {
+  async #trySetup(setup: () => unknown): Promise<SetupFailure | undefined> {
+    const responsesBefore = this.#responses.length;
+    let failure: Omit<SetupFailure, 'successCount'> | undefined = { problem: 'it has not returned', title: '' };
+    const done = (async () => setup())().then(
+      () => (failure = undefined),
+      (error: unknown) => (failure = { problem: this.#describe(error), title: titleOfError(error, this.#guest.mask) }),
+    );
+    await waitAtMost(this.#guest, done, SETUP_LIMIT_MICROS);
+    return failure && { ...failure, successCount: this.#responses.slice(responsesBefore).filter(mayBeSuccess).length };
+  }
+
+  /**
+   * Repeats a setup that has failed after a fault in a node's first boot, because another node may just have held a dead
+   * connection. Returns whether it keeps failing as it did at first. If not, the steps can't trust what it has left
+   * behind, and must be skipped.
+   */
+  async #failsAlike(setup: () => unknown, first: SetupFailure): Promise<boolean> {
+    const sinceMicros = this.#nowMicros;
+    const endMicros = this.#options.startDelayMicros! + this.#options.recoveryLimitMicros;
+    let last = first;
+    do {
+      await sleep(this.#guest, Math.min(pauseAfter(this.#nowMicros - sinceMicros), endMicros - this.#nowMicros));
+      const failure = await this.#trySetup(setup);
+      if (failure === undefined) return false;
+      last = failure;
+    } while (this.#nowMicros < endMicros);
+    if (last.title === first.title && last.successCount === first.successCount) return true;
     this.#guest.probe.report({
       rule: 'steps/succeed',
       subject: "the setup fails after a fault in a node's first boot",
       expected: 'the setup succeeds',
-      seen: `${problem}. This is harmless if a caller still had a connection to the failed boot. The steps were skipped`,
+      seen: `${first.problem}, and then ${last.problem}. This is harmless if the setup just can't run twice`,
       isWarning: true,
     });
-    this.#update({ checkingSinceMicros: this.#nowMicros, problem: null });
+    return false;
   }
 
   async #runClient(client: number): Promise<void> {

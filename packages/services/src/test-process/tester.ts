@@ -3,7 +3,7 @@ import { AssertionError } from 'node:assert';
 import type { PlacedProgram } from '@barksim/authoring/protocols';
 import { currentGuest, currentStack, locateCaller, MESSAGE_TYPES, type Guest } from '@barksim/processes';
 import { ScenarioError, type Host, type RuntimeProbe } from '@barksim/sim-core';
-import { checksOf } from '../cluster-clients/http-key-value.ts';
+import { checksOf, hasRetryingSetup } from '../cluster-clients/http-key-value.ts';
 import { processNarrator } from '../process/narrator.ts';
 import { createServiceProgram, SERVICE, type ServiceOptions } from '../process/service-program.ts';
 import { rememberRecordings, type RecallSteps } from '../recorded-requests/recorded-requests.ts';
@@ -56,6 +56,8 @@ function optionsOfLife(
       throw new ScenarioError(problem, locateCaller(currentStack()) ?? definition.locate());
     });
   const module = new TestModule(definition, recall, refuse);
+  // Without the delay, a fault at the first boot can also hit whatever a store creates on its first request.
+  const startDelayMicros = hasRetryingSetup(definition.functions) ? 0 : (plan.startDelayMicros ?? 0);
   const unknown = new Set<unknown>();
   let run: TestRun | undefined;
   // Once the test is running, it reports its own errors.
@@ -75,7 +77,7 @@ function optionsOfLife(
       ...options.guest,
       substitute: module.substitute,
       waitFor: plan.servers,
-      startDelayMicros: plan.startDelayMicros ?? 0,
+      startDelayMicros,
     },
     rules: { ...options.rules, isEssential: true, onFailure },
     listen: (guest) => ({

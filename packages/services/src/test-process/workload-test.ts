@@ -29,7 +29,7 @@ import {
   type WorldView,
 } from '@barksim/sim-core';
 import { planBursts } from '../cluster-clients/bursts.ts';
-import { findStore, hasRetryingSetup } from '../cluster-clients/http-key-value.ts';
+import { findStore } from '../cluster-clients/http-key-value.ts';
 import { drawValueBytes } from '../cluster-clients/value-padding.ts';
 import { SERVICE_FAULTS } from '../faults/kinds/all.ts';
 import { profileOf } from '../profile/learn-profile.ts';
@@ -95,7 +95,6 @@ export class WorkloadTest implements Driver {
   readonly simplifications: readonly Simplification[];
   readonly #scenario: ServiceScenario;
   readonly #hasFinalCheck: boolean;
-  readonly #hasRetryingSetup: boolean;
   readonly #maxValueBytes: number;
   readonly #shape: Omit<WorkloadShape, keyof Timing>;
   readonly #needsOf: FindNeeds;
@@ -106,7 +105,6 @@ export class WorkloadTest implements Driver {
     this.program = program;
     this.#scenario = scenario;
     this.#hasFinalCheck = functions.finalCheck !== undefined;
-    this.#hasRetryingSetup = hasRetryingSetup(functions);
     this.#shape = { names: Object.keys(functions.workload ?? {}), maxClients, maxSteps, maxPauseMicros };
     this.#needsOf = needsOf;
     this.#maxValueBytes = findStore(functions)?.maxValueBytes ?? 0;
@@ -142,21 +140,8 @@ export class WorkloadTest implements Driver {
     const fault = plan.faults.find(precedesBoot);
     if (fault === undefined) return plan;
     const startDelayMicros = (fault.until ?? 0) + RESTART_MICROS;
-    const cluster = this.#scenario.clusterFor(plan);
-    const ids = fault.nodes.map((node) => (typeof node === 'number' ? node : cluster.roster.names.indexOf(node)));
-    const groups = ids.map((id) => cluster.groupOf(id));
-    const hasCallers = profileOf(this.#scenario).contacts.some(
-      ([from, to]) => from !== TEST_NODE && groups.includes(to),
-    );
     const moved = movePlan(plan, startDelayMicros);
-    return {
-      ...moved,
-      workload: {
-        ...moved.workload!,
-        startDelayMicros,
-        ...(hasCallers && !this.#hasRetryingSetup && { isSetupAtRisk: true }),
-      },
-    };
+    return { ...moved, workload: { ...moved.workload!, startDelayMicros } };
   }
 
   addProfilingWork(idle: Plan, streams: RandomStreams): Plan {
@@ -242,8 +227,6 @@ export class WorkloadTest implements Driver {
     });
     const options: ScriptedTesterOptions = {
       ...workload,
-      // The fault can then also hit whatever a store creates on its first request.
-      ...(this.#hasRetryingSetup && { startDelayMicros: 0 }),
       settings,
       servers: starts.map(({ server }) => server),
       healthChecks: starts.flatMap(({ server, path }) => (path === undefined ? [] : `http://${server}${path}`)),
@@ -357,9 +340,9 @@ function withShortValues(plan: Plan): Plan | undefined {
   return { ...plan, workload };
 }
 
-/** Takes back `delayForBoot`, once no fault needs the delay. */
+/** Undoes `delayForBoot`, once no fault needs the delay. */
 function withoutStartDelay(plan: Plan): Plan | undefined {
-  const { startDelayMicros, isSetupAtRisk: _isAtRisk, ...workload } = plan.workload ?? NO_WORKLOAD;
+  const { startDelayMicros, ...workload } = plan.workload ?? NO_WORKLOAD;
   if (startDelayMicros === undefined || findFirstMicros(plan) < startDelayMicros) return undefined;
   return movePlan({ ...plan, workload }, -startDelayMicros);
 }
@@ -403,7 +386,10 @@ function moveAfterBoot(faults: readonly Fault[], byMicros: Micros): Fault[] {
   return faults.flatMap((fault) => (precedesBoot(fault) ? fault : moveFaults([fault], byMicros)));
 }
 
-/** Whether a fault is allowed. None may occur during the setup, and none may ever stop or slow the test process. */
+/**
+ * Whether a fault is allowed. Only one at the first boot may start before the setup has ended, and none may ever stop or
+ * slow the test process.
+ */
 function sparesTester(view: WorldView, fault: Fault, startDelayMicros = 0): boolean {
   const isOverBeforeStart = fault.kind === 'call-fault' && (fault.until ?? Infinity) <= startDelayMicros;
   if (!isOverBeforeStart && progressOf(view)?.readyMicros === undefined) return false;

@@ -14,10 +14,11 @@ export interface Workload {
   readonly ports: Readonly<Record<string, readonly number[]>>;
   /** How long a client waits for a step before moving on. The step itself keeps running. */
   readonly stepLimitMicros: Micros;
-  /** How long the test process waits before it starts, so that faults can hit the first boot but not the setup. */
+  /**
+   * In a run with a fault at a node's first boot, the time by which that node has restarted. Only a setup that retries
+   * its requests starts earlier.
+   */
   readonly startDelayMicros?: Micros;
-  /** Set if other nodes call one whose first boot has a fault. They may only notice it in the middle of the setup. */
-  readonly isSetupAtRisk?: true;
   /** The steps, in chronological order. */
   readonly steps: readonly PlannedStep[];
   /** When `httpKeyValue` sends a write to every cluster member: just before planned faults, earliest first. */
@@ -121,7 +122,6 @@ export const PLANNED_WORKLOAD = fields(
   { ports: anything, stepLimitMicros: count, steps: listOf(PLANNED_STEP) },
   {
     startDelayMicros: count,
-    isSetupAtRisk: trueOrFalse,
     bursts: listOf(fields({ atMicros: count })),
     valueBytes: integer(0, MAX_VALUE_BYTES),
     unreachedTimers: listOf(text),

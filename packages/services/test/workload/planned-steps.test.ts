@@ -7,7 +7,6 @@ it('a failure file can contain every workload field', () => {
   const workload: Required<Omit<Workload, 'isSelfPaced' | 'isWiped'>> = {
     bursts: [{ atMicros: 1 }],
     startDelayMicros: 1_000,
-    isSetupAtRisk: true,
     valueBytes: 512,
     ports: {},
     stepLimitMicros: 1,

@@ -45,12 +45,14 @@ describe('a workload', () => {
     }
   });
 
-  it('waits for a fault in the first boot, and a failed setup is a warning if callers may be to blame', async () => {
-    const { violations, plan } = await run(scenarios.brokenAtBoot);
+  it('waits for a fault in the first boot, and fails if the setup then never succeeds', async () => {
+    const { violations } = await run(scenarios.brokenAtBoot);
     expect(violations).toMatchObject([{ property: 'setup', atMicros: expect.toSatisfy((at) => at > 5 * SECOND) }]);
-    const workload = { ...plan.workload!, isSetupAtRisk: true } as const;
-    const atRisk = await run(scenarios.brokenAtBoot, '1', { plan: { ...plan, workload } });
-    expect([atRisk.verdict, JSON.stringify(atRisk.remarks)]).toEqual(['pass', expect.stringContaining('setup fails')]);
+  });
+
+  it('is skipped if the setup only fails for a while after that fault', async () => {
+    const { verdict, remarks, tested } = await run(scenarios.shakenAtBoot);
+    expect([verdict, remarks, tested.steps]).toEqual(['pass', [], undefined]);
   });
 
   it('delays listed faults that would start before it', async () => {
