@@ -226,7 +226,7 @@ it.each<[Options, Partial<Fault>, string | undefined]>([
   [{}, { kind: 'clock-drift', driftPpm: -80_000 }, 'faults: { atMost: { clockDriftPpm: 200 } }'],
   [{ faults: { atMost: { clockSkew: '1s' } } }, { kind: 'clock-step', stepMicros: SECOND }, 'stay within your'],
   [{}, { kind: 'duplication' }, "faults: { except: ['duplication'] }"],
-  [{}, { kind: 'call-fault', fromBoot: true }, 'faults: { atomicFirstBoot: true }'],
+  [{}, { kind: 'call-fault', fromBoot: true, at: 0 }, 'faults: { atomicFirstBoot: true }'],
   [{}, { kind: 'crash' }, undefined],
   [{ faults: ['duplication'] }, { kind: 'duplication' }, undefined],
 ])('with %o, a failure that needs %o suggests %s', (options, fault, option) => {

@@ -1,7 +1,6 @@
 /** Assembles a seed's plan from its settings, its workload, and the faults that `random-faults` picks. */
 import {
   ContractError,
-  MILLISECOND,
   precedesBoot,
   SECOND,
   type DrawPurpose,
@@ -17,13 +16,11 @@ import type { Definition } from '../definition.ts';
 import { drawFileFaults, drawRunFaults } from '../random-faults/draw-run-faults.ts';
 import { withSurvivors } from '../random-faults/draw-survivors.ts';
 import type { KnownProtocol } from '../random-faults/steering.ts';
-import { isAllowedInKit, roundScopeOf, survivorOptionsOf } from './round-scope.ts';
+import { BOOT_MICROS, findFaultsStart, isAllowedInKit, roundScopeOf, survivorOptionsOf } from './round-scope.ts';
 import { moveFaults } from '../simplifications.ts';
 import type { FaultTargets } from '../random-faults/fault-targets.ts';
 
 const LATE_CALLS: Micros = 4 * SECOND;
-/** How long faults at the first boot last, if there is no driver to measure the boot. */
-const BOOT_MICROS: Micros = 100 * MILLISECOND;
 
 interface DrawnFaults extends Required<Pick<Plan, 'faults' | 'triggers'>>, Pick<Plan, 'rounds'> {
   readonly atBoot: Plan['faults'];
@@ -68,7 +65,7 @@ export function withLiveness(definition: Definition, plan: Plan, streams: Random
 /**
  * Adds the drawn faults to the plan. If the run has no fixed duration, each `call-fault` stays active for `LATE_CALLS`
  * past the usual end of the faults, because other faults can delay the call that it is meant to hit. An `unprofiled`
- * fault doesn't justify a longer run by itself, since its call may never come.
+ * fault keeps its end, since its call may never come.
  */
 function withDrawn(definition: Definition, plan: Plan, drawn: Plan['faults'], unprofiled: Plan['faults']): Plan {
   const { waits, checks } = definition.sample();
@@ -76,8 +73,8 @@ function withDrawn(definition: Definition, plan: Plan, drawn: Plan['faults'], un
   if (!mayWait || !drawn.some(({ kind }) => kind === 'call-fault'))
     return { ...plan, faults: [...plan.faults, ...drawn, ...unprofiled] };
   const until = definition.faultsEndOf(plan)! + LATE_CALLS;
-  const waiting = [...drawn, ...unprofiled].map((fault) => (fault.kind === 'call-fault' ? { ...fault, until } : fault));
-  return { ...plan, faults: [...plan.faults, ...waiting], faultsEndMicros: until };
+  const waiting = drawn.map((fault) => (fault.kind === 'call-fault' ? { ...fault, until } : fault));
+  return { ...plan, faults: [...plan.faults, ...waiting, ...unprofiled], faultsEndMicros: until };
 }
 
 function delayForBoot({ driver }: Definition, plan: Plan): Plan {
@@ -99,7 +96,7 @@ function drawKinds(definition: Definition, plan: Plan, streams: RandomStreams, p
   const { faults } = definition;
   if (!faults.isDrawn) return { faults: [], triggers: [], atBoot: [], unprofiled: [] };
   // Faults are drawn relative to the start of the driver's work, and shifted afterward.
-  const startMicros = definition.driver?.startMicros ?? 0;
+  const startMicros = findFaultsStart(definition);
   const { kit } = definition.checksFor(plan.settings);
   // A kit's roles, such as `leader`, would lead faults to its group even if `faults.on` leaves that group out.
   const sparesKit = kit !== undefined && faults.on?.includes(kit.group) === false;

@@ -1,8 +1,10 @@
 /** Limits fault rounds (a series of shifting partitions) to the nodes and faults that the scenario allows. */
 import {
+  MILLISECOND,
   ROUND_KINDS,
   SeededStreams,
   type FaultKind,
+  type Micros,
   type NodeId,
   type Plan,
   type RoundScope,
@@ -28,14 +30,22 @@ const SAMPLE_SEEDS = 30;
  */
 const ASSUMED_TIMEOUTS = 20;
 
+/** How long a first boot is assumed to take, if there is no driver to measure it. */
+export const BOOT_MICROS: Micros = 100 * MILLISECOND;
+
 const samples = new WeakMap<Definition, readonly DrawnRun<unknown>[]>();
+
+/** Returns when random faults start, apart from one at the first boot. */
+export function findFaultsStart({ driver, faultOptions }: Definition): Micros {
+  return driver?.startMicros ?? (faultOptions.atomicFirstBoot === true ? BOOT_MICROS : 0);
+}
 
 /**
  * Returns the nodes, fault kinds and time range available for fault rounds (a series of shifting partitions), or
  * undefined if any of the three is empty.
  */
 export function roundScopeOf(definition: Definition, plan: Plan): RoundScope | undefined {
-  const fromMicros = definition.driver?.startMicros ?? 0;
+  const fromMicros = findFaultsStart(definition);
   const untilMicros = definition.faultsEndOf(plan) ?? definition.durationMicros;
   const findLimits = definition.faults.isDrawn ? limitsOfKinds : limitsOfOwnDraw;
   const limits = findLimits(definition, plan, untilMicros - fromMicros);

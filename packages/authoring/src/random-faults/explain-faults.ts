@@ -1,5 +1,12 @@
 /** Tells the user which faults a campaign didn't try, and which assumptions a failure breaks. */
-import { FAULT_DEFINITIONS, MILLISECOND, type Counts, type Fault, type FaultKind } from '@barksim/sim-core';
+import {
+  FAULT_DEFINITIONS,
+  MILLISECOND,
+  precedesBoot,
+  type Counts,
+  type Fault,
+  type FaultKind,
+} from '@barksim/sim-core';
 import { DEFAULT_FAULTS } from './default-faults.ts';
 import type { FaultPlan } from './fault-plan.ts';
 import { explainFutility, isMeaningful, type ProfiledScenario } from './fault-uses.ts';
@@ -11,7 +18,7 @@ interface Assumption {
 }
 
 const ORDERED: Assumption = { words: 'messages arrive in order', option: 'orderedMessages: true' };
-const WIPED: Assumption = { words: 'a machine is wiped if its first boot fails', option: 'atomicFirstBoot: true' };
+const WIPED: Assumption = { words: 'a failed first boot ends with a wiped disk', option: 'atomicFirstBoot: true' };
 /** The bounds that reports suggest: a generous one for NTP, and the one that Spanner assumes for quartz. */
 const SUGGESTED = { skewMillis: 250, driftPpm: 200 };
 
@@ -49,15 +56,16 @@ export function describeAssumptions(
   faults: readonly Fault[],
   needsReordering: () => boolean,
 ): string[] {
-  // The user has asked for every fault that the scenario lists.
-  if (allowed.namesKinds || !allowed.isDrawn) return [];
+  if (!allowed.isDrawn) return [];
   const verb = allowed.hasOptions ? 'merge this into your `faults`' : 'declare that';
   const suggest = ({ words, option }: Assumption) => [
     `if your system may assume that ${words}, ${verb}:`,
     `faults: { ${option} }`,
   ];
-  const advice = needsReordering() ? suggest(ORDERED) : [];
-  if (faults.some((fault) => 'fromBoot' in fault)) advice.push(...suggest(WIPED));
+  const advice = !allowed.namedKinds.includes('reorder') && needsReordering() ? suggest(ORDERED) : [];
+  if (faults.some(precedesBoot) && !allowed.fixed.some(precedesBoot)) advice.push(...suggest(WIPED));
+  // The user has asked for every fault that the scenario lists.
+  if (allowed.namesKinds) return advice;
   for (const { kind, assumption } of DEFAULT_FAULTS) {
     const needed = faults.find((fault) => fault.kind === kind);
     if (assumption === undefined || needed === undefined) continue;

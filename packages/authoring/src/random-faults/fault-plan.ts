@@ -129,6 +129,8 @@ export class FaultPlan {
     for (const [position, fault] of this.fixed.entries()) {
       const problem = faultProblem(fault, `faults[${position}]`, { extension: this.#extension() });
       if (problem !== undefined) throw new ContractError(problem);
+      if (fault.kind === 'call-fault' && fault.fromBoot === true && fault.at > 0)
+        throw new ContractError(`faults[${position}] has \`fromBoot\`, but starts after the boot: set \`at\` to 0`);
     }
     this.#checkLimits();
   }

@@ -252,7 +252,7 @@ export class CallTargeter {
     const calls = profile.calls
       .filter((call) => call.medium === 'file' && this.#callersOf(call).length > 0)
       .flatMap((call) => Array<ProfiledCall>(Math.min(countAtBoot(call), MAX_BOOT_SHARES)).fill(call));
-    // A program may react to a disk error much later, so it's always restarted before the test's setup.
+    // A disk error needs a restart, or else the program might only stop on it in the middle of the test's setup.
     const actions = FILE_ACTIONS.filter((action) => stopsCaller(action) || stops.includes('kill'));
     return this.#drawOnFile(random, calls, actions, (call, action) => ({
       call: call.kind,

@@ -18,7 +18,8 @@ export function focusOn(model: RunModel, narration: Narration, eventIndex: numbe
 function nameHandler(model: RunModel, event: ReplayedEvent, node: string): string | undefined {
   const { nodes } = model;
   const { header, changes } = event;
-  if (changes.some((change) => change.node === node && change.hasBooted)) return 'a restart';
+  const boot = changes.find((change) => change.node === node && change.hasBooted);
+  if (boot !== undefined) return boot.before === undefined ? 'a boot' : 'a restart';
   if (header.node !== node) return undefined;
   if (nodes.isStateMachine(node)) {
     if (header.kind === 'sync') return 'a finished sync';

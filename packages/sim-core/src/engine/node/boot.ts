@@ -2,10 +2,13 @@
 import { ContractError } from '../../validation/contract-error.ts';
 import { RESTART } from '../../events/event-kind.ts';
 import { refusePromises } from '../handlers/moment.ts';
-import { findProgramEnd, type ProgramEnd } from '../handlers/exit-signal.ts';
+import { ExitSignal, findProgramEnd, type ProgramEnd } from '../handlers/exit-signal.ts';
 import { endProgram, stopProgram } from './node-life.ts';
 import type { SimNode } from './sim-node.ts';
 import type { World } from '../world.ts';
+
+/** How often a node may try to start without a delay after a fault in its first boot, in case it cleans up and exits. */
+const MAX_INSTANT_BOOTS = 4;
 
 /** Runs the program's `format`. Its writes are durable immediately and take no virtual time. */
 export function format({ program, disk, id, options }: SimNode, world: World): void {
@@ -51,8 +54,11 @@ export function boot(node: SimNode, world: World): void {
   world.isInHandler = false;
   world.bootingNode = -1;
   if (end !== undefined) {
-    if (node.state !== undefined || calls.affectedCalls.length === hitCount) return endProgram(node, world, end);
-    // A fault has ended the first boot. The next one can't wait, because checks expect every node to have a state.
+    const isHit = calls.affectedCalls.length > hitCount;
+    const isRecovering = node.bootCount > 1 && node.bootCount < MAX_INSTANT_BOOTS && world.faults.delaysBoot(node);
+    const mayRetry = isRecovering && (!(end instanceof ExitSignal) || node.restartsAfter(end.code));
+    if (node.state !== undefined || !(isHit || mayRetry)) return endProgram(node, world, end);
+    // Checks expect every node to have a state, so after a fault in the first `start`, the next one can't wait.
     stopProgram(node, world, end);
     world.queue.push(world.nowMicros, 0, RESTART, node.id, 0, 0, 0, undefined);
     return;
