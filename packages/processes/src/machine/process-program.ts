@@ -40,6 +40,7 @@ export const NODE_PROCESS: NodeKind<ProcessState> = {
   realm: processRealm,
   inspector: createInspector(findMachine),
   onProcessEnd: (state, host) => machines.get(state)?.closeAll(host),
+  hasListened: (state) => machines.get(state)?.hasListened === true,
   onMessageAfterEnd(message, from, host) {
     if (message.type === 'udp' || passToOrphan(message as Segment, from, host)) return;
     const reply = replyWithoutConnection(message as Segment);

@@ -26,8 +26,9 @@ export function checkStop(main: WatchedProcess): void {
   if (dropped.length === 0) return;
   const [first] = dropped as [IncomingRequest];
   const what = `${first.name}${dropped.length > 1 ? ` and ${dropped.length - 1} more` : ''}${at(first.place)}`;
-  // Only warn if the process may have a shutdown timeout, or hit an error that `onError` allows.
-  const mayFail = main.options.onError !== 'report-exits' && signal === undefined && exitCode !== 0;
+  // Only warn if the process may have a shutdown timeout, or hit a disk error or one that `onError` allows.
+  const isAllowed = main.options.onError !== 'report-exits' || main.guest.probe.hasHadDiskError();
+  const mayFail = isAllowed && signal === undefined && exitCode !== 0;
   const isWarning = waitedMicros >= SHORTEST_DEADLINE || mayFail;
   const seen =
     signal === 'SIGTERM' && waitedMicros === 0

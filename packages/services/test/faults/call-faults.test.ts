@@ -130,6 +130,15 @@ describe('a fault that targets a file operation', () => {
     expect(possible).toContain(output['overwriter']![0]);
   });
 
+  it('restarts a server that shuts down cleanly after the error', async () => {
+    const closer = `
+      import fs from 'node:fs';
+      import net from 'node:net';
+      const server = net.createServer().listen(80, () => console.log('listens'));
+      setTimeout(() => { try { fs.writeFileSync('state', 'new'); } catch { server.close(); } }, 100);`;
+    expect(await run({ closer }, { call: 'write state', action: 'fail' })).toEqual({ closer: ['listens', 'listens'] });
+  });
+
   it('kills the process before it can reply', async () => {
     const saver = `
       import fs from 'node:fs';

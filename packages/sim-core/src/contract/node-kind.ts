@@ -71,6 +71,8 @@ export interface NodeKind<State = any> {
   findDateChanges?(timeZone: string): readonly DateChange[];
   /** Sends SIGTERM, leaving the program to exit in a later event. Part of the `signals` feature. */
   askToStop?(state: State): void;
+  /** Whether the program has opened a port since it booted, which makes it a server rather than a script. */
+  hasListened?(state: State): boolean;
   /** Called when an instantaneous fault defined by an extension hits the program, which reacts in a later event. */
   onFault?(state: State, fault: AnyFault): void;
   /** Frees memory held outside the state. Called whenever the program stops, possibly more than once. */

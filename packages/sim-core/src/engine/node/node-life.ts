@@ -123,10 +123,12 @@ function stopProcess(node: SimNode, world: World): void {
 /** Stops a program that exited or hit an uncaught disk error, and schedules a restart if its policy allows. */
 export function endProgram(node: SimNode, world: World, reason: ProgramEnd): void {
   const isReplaced = node.replacement?.phase === 'stopping';
+  // A server that shuts down cleanly after a disk error has still failed.
+  const hasFailed = node.diskErrorBoot === node.bootCount && node.nodeKind.hasListened?.(node.state) === true;
   stopProgram(node, world, reason);
   if (reason instanceof StopSignal) return;
   const isExit = reason instanceof ExitSignal;
-  const staysDown = isExit ? !node.restartsAfter(reason.code) : world.faults.calls.willRestart(node);
+  const staysDown = isExit ? !node.restartsAfter(hasFailed ? 1 : reason.code) : world.faults.calls.willRestart(node);
   if (staysDown && !isReplaced) {
     node.hasExited = true;
     return;
