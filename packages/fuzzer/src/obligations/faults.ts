@@ -59,7 +59,7 @@ function describeWritten(fault: Fault, position: number, subject: string, covera
   const advice =
     fault.kind === 'call-fault' && fault.call !== undefined
       ? `Its nodes did not make the call that ${subject} targets often enough while the fault was active, ` +
-        'or its action does not apply to that call.'
+        'or its action does not apply to that call. For a call in the first boot, add `fromBoot: true`.'
       : 'Schedule it for a time when its nodes are busy.';
   return `${name} had no effect in any seed. ${advice}`;
 }
