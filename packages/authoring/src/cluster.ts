@@ -3,6 +3,7 @@ import {
   callOptions,
   ContractError,
   nodeKindOf,
+  SKIP_CHECK,
   type AnyProgram,
   type DurableView,
   type Micros,
@@ -266,9 +267,10 @@ export class Cluster {
     ]);
   }
 
-  view(view: WorldView): NodeViews {
+  /** With `skipsInterrupted`, reading a state that a fault has left half updated throws `SKIP_CHECK`. */
+  view(view: WorldView, skipsInterrupted = false): NodeViews {
     const groups = this.#groups.map(({ name, ids, isSingle }) => {
-      const nodes = ids.map((id) => new LiveNodeView(view, id));
+      const nodes = ids.map((id) => new LiveNodeView(view, id, skipsInterrupted));
       return [name, isSingle ? (nodes[0] as NodeView) : nodes];
     });
     return Object.setPrototypeOf(Object.fromEntries(groups), this.#groupGuard);
@@ -279,14 +281,17 @@ class LiveNodeView implements NodeView {
   readonly id: NodeId;
   readonly name: string;
   readonly #view: WorldView;
+  readonly #skipsInterrupted: boolean;
 
-  constructor(view: WorldView, id: NodeId) {
+  constructor(view: WorldView, id: NodeId, skipsInterrupted: boolean) {
     this.id = id;
     this.name = view.nameOf(id);
     this.#view = view;
+    this.#skipsInterrupted = skipsInterrupted;
   }
 
   get state(): unknown {
+    if (this.#skipsInterrupted && this.#view.isInterrupted(this.id)) throw SKIP_CHECK;
     return this.#view.stateOf(this.id);
   }
 

@@ -151,3 +151,25 @@ describe('the default faults reach file operations', () => {
     expect(findBreakingFaults(store)).toContainEqual(expect.objectContaining({ call: 'write first' }));
   });
 });
+
+it.each(['fail', 'kill'] as const)('`always` skips the state that a call fault leaves half updated: %s', (action) => {
+  const bank = program({
+    start(node) {
+      node.after('100ms', 'transfer');
+      return { from: 1, to: 0 };
+    },
+    timers: {
+      transfer(state, node) {
+        state.from -= 1;
+        node.disk.log('audit').append(1);
+        state.to += 1;
+      },
+    },
+  });
+  const faults: Fault[] = [
+    { kind: 'call-fault', nodes: [0], action, durationMicros: SECOND, at: 0, until: 3 * SECOND },
+  ];
+  const checks = [always('no money is lost', ({ bank: { state } }: any) => state.from + state.to === 1)];
+  const report = runSeed(defineScenario({ name: 'bank', nodes: { bank }, faults, checks }), '1');
+  expect([report.affectedCalls.length, report.violations]).toEqual([1, []]);
+});

@@ -159,6 +159,7 @@ class SearchView implements WorldView {
   kindOf = (node: NodeId): string => this.#nodes[node]!.program.kind;
   stateOf = (node: NodeId): unknown => this.#states.snapshotOf(this.#shown[node]!).state;
   isUp = (): boolean => true;
+  isInterrupted = (): boolean => false;
   isLost = (): boolean => false;
   isPaused = (): boolean => false;
   queueLengthOf = (): number => 0;

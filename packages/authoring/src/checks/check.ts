@@ -70,7 +70,7 @@ export interface CheckedCluster {
   /** The kind of each node, indexed by node id. */
   readonly nodeKinds: readonly NodeKind[];
   /** Returns the nodes, keyed by group name. Each `NodeView` always reflects its node's current state. */
-  view(view: WorldView): NodeViews;
+  view(view: WorldView, skipsInterrupted?: boolean): NodeViews;
 }
 
 /** A run, as its checks see it. */

@@ -53,8 +53,9 @@ export class ExposedValues {
   });
 
   #watchNode(node: NodeView, group: string, view: WorldView): NodeView {
+    if (this.#cluster.nodeKinds[node.id]!.canCheckpoint) return node;
     const { id, name, state, isUp, disk, clockMicros } = node;
-    if (this.#cluster.nodeKinds[id]!.canCheckpoint || state?.exposed === undefined) return node;
+    if (state?.exposed === undefined) return node;
     const reads = this.#reads.get(view) ?? new Map<string, Map<string, boolean>>();
     const names = reads.get(group) ?? new Map<string, boolean>();
     this.#reads.set(view, reads.set(group, names));

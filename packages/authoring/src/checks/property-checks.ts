@@ -2,6 +2,7 @@
 import {
   ContractError,
   formatMicros,
+  SKIP_CHECK,
   type Deadline,
   type Micros,
   type NodeId,
@@ -72,7 +73,7 @@ function timeOf({ name, isChecked }: Property, run: RunFacts): Micros {
 function observe(property: Property, view: WorldView, report: Reporter, { cluster, facts }: CheckedRun): Observer {
   const { name, countedAs = name, expected = name, isChecked } = property;
   const { history } = view;
-  const groups = cluster.view(view);
+  const groups = cluster.view(view, isChecked === 'always');
   const nodes = new Map<NodeId, NodeView>(
     Object.values(groups)
       .flat()
@@ -83,9 +84,15 @@ function observe(property: Property, view: WorldView, report: Reporter, { cluste
 
   function check(node: NodeId): void {
     const moment = { node: nodes.get(node), history, memory, view };
-    if (property.applies?.(moment, facts) === false) return;
+    let finding: Finding | undefined;
+    try {
+      if (property.applies?.(moment, facts) === false) return;
+      finding = property.check(groups, moment, facts);
+    } catch (error) {
+      if (error === SKIP_CHECK) return;
+      throw error;
+    }
     count += 1;
-    const finding = property.check(groups, moment, facts);
     if (finding === undefined) return;
     if (finding.isUndecided === true) report.inconclusive(name, finding.seen);
     else report.violation(name, expected, finding.seen, nodesOf(finding), finding);

@@ -209,6 +209,10 @@ class FakeView implements WorldView {
     return this.#cluster.timerDelayedAtMicros;
   }
 
+  isInterrupted(): boolean {
+    return false;
+  }
+
   isPaused(): boolean {
     return false;
   }

@@ -45,6 +45,10 @@ export class View implements WorldView {
     return this.#node(node).isUp;
   }
 
+  isInterrupted(node: NodeId): boolean {
+    return this.#node(node).isInterrupted;
+  }
+
   isLost(node: NodeId): boolean {
     return this.#node(node).isLost;
   }

@@ -26,6 +26,8 @@ export interface WorldView {
    */
   stateOf(node: NodeId): any;
   isUp(node: NodeId): boolean;
+  /** Whether a state machine is down because a fault stopped it mid-handler, so that its state may be inconsistent. */
+  isInterrupted(node: NodeId): boolean;
   /** Whether a `lost-member` fault has shut the node down permanently. */
   isLost(node: NodeId): boolean;
   isPaused(node: NodeId): boolean;

@@ -64,6 +64,7 @@ export function boot(node: SimNode, world: World): void {
     return;
   }
   node.state = state;
+  node.isInterrupted = false;
   world.aliasDetector?.scanState(node);
   world.observer?.onBoot?.(node.id);
   world.adversary?.onBoot(node.id);

@@ -60,6 +60,8 @@ export class SimNode {
   hasPower = true;
   /** Whether the node has shut down permanently. */
   isLost = false;
+  /** See `WorldView.isInterrupted`. */
+  isInterrupted = false;
   /** Number of active faults that pause the node. */
   pauseCount = 0;
   bootCount = 0;
@@ -222,6 +224,7 @@ export class SimNode {
       hasExited: this.hasExited,
       hasPower: this.hasPower,
       isLost: this.isLost,
+      isInterrupted: this.isInterrupted,
       awaitsBoot: this.awaitsBoot,
       parked: this.parked,
       timerReleaseMicros: this.timerReleaseMicros,
