@@ -531,7 +531,9 @@ export class TcpConnection {
 
   #onRetransmitTimeout(): void {
     this.#retries += 1;
-    this.#waitedMicros += this.#timeoutMicros;
+    // A paused peer's kernel would have acknowledged the data.
+    const isPeerPaused = this.userTimeoutMicros < Infinity && this.#stack.owner.probe.isPaused(this.endpoints.peer);
+    this.#waitedMicros = isPeerPaused ? 0 : this.#waitedMicros + this.#timeoutMicros;
     const maxRetries = this.#isOrphan ? MAX_ORPHAN_RETRIES : MAX_RETRIES;
     if (this.#retries > maxRetries || this.#waitedMicros >= this.userTimeoutMicros) {
       this.interceptor?.onGivenUp();

@@ -154,6 +154,11 @@ it.each([
   );
 });
 
+it("doesn't let TCP_USER_TIMEOUT expire while the peer is only paused", async () => {
+  const pause = { kind: 'pause', nodes: ['publisher'], at: SECOND, until: 12 * SECOND } as const;
+  expect((await run(subscription('user-timeout', [pause]))).violations).toEqual([]);
+});
+
 it("waits for the 150 seconds that Go's keepalive takes, even in a busy system", async () => {
   const busy = nodeProcess(path.join(writeFiles({ 'busy.mjs': 'setInterval(() => {}, 10);' }), 'busy.mjs'));
   const scenario = defineScenario({

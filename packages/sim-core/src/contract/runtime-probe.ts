@@ -99,6 +99,7 @@ export interface RuntimeProbe extends Probe {
   stateOf(node: NodeId): unknown;
   /** Like `stateOf`, but returns the last known state if the node is down. */
   lastStateOf(node: NodeId): unknown;
+  isPaused(node: NodeId): boolean;
   /** See `WorldView.isLost`. */
   isLost(node: NodeId): boolean;
   /** Returns true until a fault starts or a program fails. Always false if `plan.interventions` isn't empty. */

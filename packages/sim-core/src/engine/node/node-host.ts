@@ -270,6 +270,10 @@ class HostProbe implements RuntimeProbe {
     return this.#world.nodes[node]!.state;
   }
 
+  isPaused(node: NodeId): boolean {
+    return this.#world.view.isPaused(node);
+  }
+
   isLost(node: NodeId): boolean {
     return this.#world.nodes[node]!.isLost;
   }
