@@ -3,7 +3,9 @@ import {
   ContractError,
   precedesBoot,
   SECOND,
+  USUAL_GRACE,
   type DrawPurpose,
+  type Fault,
   type Micros,
   type Plan,
   type RandomStreams,
@@ -17,7 +19,7 @@ import { drawFileFaults, drawRunFaults } from '../random-faults/draw-run-faults.
 import { withSurvivors } from '../random-faults/draw-survivors.ts';
 import type { KnownProtocol } from '../random-faults/steering.ts';
 import { BOOT_MICROS, findFaultsStart, isAllowedInKit, roundScopeOf, survivorOptionsOf } from './round-scope.ts';
-import { moveFaults } from '../simplifications.ts';
+import { lastFaultEndMicros, moveFaults } from '../simplifications.ts';
 import type { FaultTargets } from '../random-faults/fault-targets.ts';
 
 const LATE_CALLS: Micros = 4 * SECOND;
@@ -63,18 +65,28 @@ export function withLiveness(definition: Definition, plan: Plan, streams: Random
 }
 
 /**
- * Adds the drawn faults to the plan. If the run has no fixed duration, each `call-fault` stays active for `LATE_CALLS`
- * past the usual end of the faults, because other faults can delay the call that it is meant to hit. An `unprofiled`
- * fault keeps its end, since its call may never come.
+ * Adds the drawn faults to the plan. If the run has no fixed duration, it waits for those that need more time. An
+ * `unprofiled` fault keeps its end, since its call may never come.
  */
 function withDrawn(definition: Definition, plan: Plan, drawn: Plan['faults'], unprofiled: Plan['faults']): Plan {
   const { waits, checks } = definition.sample();
   const mayWait = waits && definition.faultOptions.until === undefined && checks.phase === undefined;
-  if (!mayWait || !drawn.some(({ kind }) => kind === 'call-fault'))
-    return { ...plan, faults: [...plan.faults, ...drawn, ...unprofiled] };
-  const until = definition.faultsEndOf(plan)! + LATE_CALLS;
-  const waiting = drawn.map((fault) => (fault.kind === 'call-fault' ? { ...fault, until } : fault));
-  return { ...plan, faults: [...plan.faults, ...waiting, ...unprofiled], faultsEndMicros: until };
+  const waiting = mayWait ? drawn.map((fault) => extendFault(fault, definition, plan)) : drawn;
+  const extended = waiting.filter((fault, position) => fault !== drawn[position]);
+  return {
+    ...plan,
+    faults: [...plan.faults, ...waiting, ...unprofiled],
+    ...(extended.length > 0 && { faultsEndMicros: lastFaultEndMicros(extended, Infinity) }),
+  };
+}
+
+function extendFault(fault: Fault, definition: Definition, plan: Plan): Fault {
+  const endMicros = definition.faultsEndOf(plan)!;
+  // Other faults can delay the call that this one is meant to hit.
+  if (fault.kind === 'call-fault') return { ...fault, until: endMicros + LATE_CALLS };
+  // A shortened grace period is only fair if the system has to survive a kill anyway.
+  if (fault.kind !== 'deploy' || definition.faults.allowsKills) return fault;
+  return { ...fault, graceMicros: USUAL_GRACE, until: endMicros + USUAL_GRACE - fault.graceMicros! };
 }
 
 function delayForBoot({ driver }: Definition, plan: Plan): Plan {

@@ -27,6 +27,18 @@ describe('a deploy', () => {
     expect(report.violations).toEqual([]);
   });
 
+  it.each([
+    [['deploy', 'pause'], 3_500, false],
+    [['deploy', 'pause'], 40_000, true],
+    [['deploy', 'kill'], 3_500, true],
+  ] as const)('among %j kills a program that takes %i ms to stop: %s', async (faults, millis, isKilled) => {
+    const main = processOf('main', `${STAYS} process.on('SIGTERM', () => setTimeout(process.exit, ${millis}));`);
+    const checks = [eventually('is up', (nodes) => nodes.main.isUp)];
+    const reports = await runsWith('deploy', defineScenario({ name: 'slow', nodes: { main }, faults, checks }), 3);
+    expect(reports.some(({ coverage }) => 'effect/deploy' in coverage)).toBe(true);
+    expect(reports.some(({ coverage }) => 'fault/deploy-had-to-kill' in coverage)).toBe(isKilled);
+  });
+
   it('still reports an error in the signal handler', async () => {
     const main = `${STAYS} process.on('SIGTERM', () => server.close());`;
     const { report } = await runPrograms({ main }, { faults: [deploy()] });
