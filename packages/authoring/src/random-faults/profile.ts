@@ -10,7 +10,7 @@ export interface ActivityProfile extends Profile {
   readonly timers: readonly Micros[];
   /** The calls that the nodes made, in order of first occurrence. */
   readonly calls: readonly ProfiledCall[];
-  /** Calls up to this time belong to the first boot. Like their `times`, it's relative to the setup's end. Default: 0. */
+  /** When the first boot ends. Like the calls' `times`, this is relative to the setup's end. Default: 0. */
   readonly bootEndMicros?: Micros;
   /** The groups that use their disks: real servers, processes that modify files, and state machines that do I/O. */
   readonly diskUsers: readonly string[];

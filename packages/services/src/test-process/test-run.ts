@@ -196,9 +196,9 @@ export class TestRun {
   }
 
   /**
-   * Repeats a setup that has failed after a fault in a node's first boot, because another node may just have held a dead
-   * connection. Returns whether it keeps failing as it did at first. If not, the steps can't trust what it has left
-   * behind, and must be skipped.
+   * Repeats a setup that has failed after a fault in a node's first boot, because another node may just have held a
+   * dead connection. Returns whether it keeps failing as it did at first. If not, the steps can't trust what it has
+   * left behind, and must be skipped.
    */
   async #failsAlike(setup: () => unknown, first: SetupFailure): Promise<boolean> {
     const sinceMicros = this.#nowMicros;

@@ -2,7 +2,7 @@
  * Implements the `setup`, `workload` and `finalCheck` options, which add the test process to the cluster and determine
  * a run's timeline:
  *
- *     faults at first boot, in some runs → servers listen → setup → steps and faults → final check, with retries
+ *     first boot, maybe with a fault → servers listen → setup → steps and faults → final check, with retries
  */
 import { moveFaults, type Cluster, type RuleFacts, type Driver } from '@barksim/authoring/internal';
 import { lastFaultEndMicros, type PlacedProgram } from '@barksim/authoring/protocols';
@@ -387,8 +387,8 @@ function moveAfterBoot(faults: readonly Fault[], byMicros: Micros): Fault[] {
 }
 
 /**
- * Whether a fault is allowed. Only one at the first boot may start before the setup has ended, and none may ever stop or
- * slow the test process.
+ * Whether a fault is allowed. Only one at the first boot may start before the setup has ended, and none may ever stop
+ * or slow the test process.
  */
 function sparesTester(view: WorldView, fault: Fault, startDelayMicros = 0): boolean {
   const isOverBeforeStart = fault.kind === 'call-fault' && (fault.until ?? Infinity) <= startDelayMicros;

@@ -143,7 +143,10 @@ describe('a fault that targets a file operation', () => {
     const saver = `
       import fs from 'node:fs';
       import net from 'node:net';
-      net.createServer((socket) => socket.on('data', () => { fs.writeFileSync('state', 'new'); socket.write('ok'); })).listen(80);`;
+      net.createServer((socket) => socket.on('data', () => {
+        fs.writeFileSync('state', 'new');
+        socket.write('ok');
+      })).listen(80);`;
     const asker = `
       import net from 'node:net';
       setTimeout(() => net.connect(80, 'saver').on('error', () => {}).on('data', (reply) => console.log(String(reply)))

@@ -7,7 +7,7 @@ import { endProgram, stopProgram } from './node-life.ts';
 import type { SimNode } from './sim-node.ts';
 import type { World } from '../world.ts';
 
-/** How often a node may try to start without a delay after a fault in its first boot, in case it cleans up and exits. */
+/** How many boots follow each other without a delay after a fault in the first, in case one cleans up and exits. */
 const MAX_INSTANT_BOOTS = 4;
 
 /** Runs the program's `format`. Its writes are durable immediately and take no virtual time. */
