@@ -252,7 +252,7 @@ it('uses a dedicated run to delay many calls, without exceeding their timeouts',
     (round) => callFromEventLoop(() => runSeed(scenario, String(9 + 48 * Number(round)))),
     ({ affectedCalls, verdict }) => affectedCalls.length > 3 || verdict === 'violation',
   );
-  const faults = plan.faults.filter(({ kind }) => kind !== 'dual-stack');
+  const faults = plan.faults.filter((fault) => fault.kind !== 'dual-stack' && !('knownFileCalls' in fault));
   expect(faults.every((fault) => fault.kind === 'call-fault' && fault.action.startsWith('delay'))).toBe(true);
   expect(violations).toEqual([]);
 });

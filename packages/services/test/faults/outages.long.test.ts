@@ -84,11 +84,9 @@ describe('the default faults', () => {
       Array.from({ length: 36 }, (_, seed) => learnAndDraw(scenario, String(seed)).faults),
     );
     const outages = plans.filter((faults) => faults.some(({ kind }) => kind === 'refused-connections'));
-    expect(outages.map((faults) => faults.map(({ kind }) => kind))).toEqual([
-      ['refused-connections'],
-      ['refused-connections'],
-      ['refused-connections', 'kill'],
-    ]);
+    // Any run may also wait for a file operation that the profiling run didn't make.
+    const kinds = outages.map((faults) => faults.flatMap((fault) => ('knownFileCalls' in fault ? [] : fault.kind)));
+    expect(kinds).toEqual([['refused-connections'], ['refused-connections'], ['refused-connections', 'kill']]);
   });
 });
 
