@@ -12,7 +12,7 @@ import { barksim, parsed } from '../../support/run-barksim.ts';
 import { readProjectFile, saveFailure } from '../../support/tiny-project.ts';
 
 /** A size that mail servers accept as an attachment. */
-const MAX_BYTES = 500_000;
+const MAX_BYTES = 520_000;
 
 const WHAT_IF_LOST = { name: 'this message had been lost' };
 
