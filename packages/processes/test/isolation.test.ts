@@ -167,9 +167,12 @@ it.each(Object.entries(KEEPERS))('the memory of a process with %s is freed after
   for (let run = 0; run < 4; run += 1) expect((await runPrograms({ main })).report.violations).toEqual([]);
   delete (Math.abs as any).references;
   expect(references).toHaveLength(4);
-  await callFromEventLoop(collectGarbage);
-  // V8's caches might still retain the last run.
-  expect(references.slice(0, 3).map((each) => each.deref())).toEqual([undefined, undefined, undefined]);
+  // V8's caches might still retain the last run, and its background compiler an earlier one for a moment.
+  async function countKept(): Promise<number> {
+    await callFromEventLoop(collectGarbage);
+    return references.slice(0, 3).filter((each) => each.deref() !== undefined).length;
+  }
+  await expect.poll(countKept, { timeout: 10_000 }).toBe(0);
 });
 
 it('a process keeps its changes when barksim briefly leaves the simulation to start a thread', async () => {
