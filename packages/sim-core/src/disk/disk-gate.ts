@@ -16,6 +16,8 @@ import type { SimFile } from './sim-file.ts';
 import type { SimLog } from './sim-log.ts';
 
 export class DiskGate {
+  /** Whether any `call-fault` is active. */
+  watchesCalls = false;
   readonly #disk: SimDisk;
   readonly #owner: DiskOwner;
 
@@ -77,6 +79,11 @@ export class DiskGate {
    * node instead, returns it, and the caller must call `stopCaller` after the write.
    */
   admitCall(method: DiskMethod, file: Stored): Interference | undefined {
+    // V8 only inlines a write if this is short.
+    return this.watchesCalls ? this.#interceptCall(method, file) : undefined;
+  }
+
+  #interceptCall(method: DiskMethod, file: Stored): Interference | undefined {
     const interference = this.#owner.beginCall(method, file.name);
     if (interference === undefined) return undefined;
     if (interference.action === 'fail') throw new DiskError('EIO', 'write', file.subject);

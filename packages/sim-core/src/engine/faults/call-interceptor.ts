@@ -82,15 +82,20 @@ export class CallInterceptor {
 
   begin(position: number): void {
     this.#targets.push({ position, made: new Map(), matched: 0, affected: 0 });
-    this.isActive = true;
+    this.#refreshActive();
   }
 
   /** Ends the fault and its effects on these nodes. */
   end(position: number, nodes: readonly SimNode[]): void {
     this.#targets = this.#targets.filter((target) => target.position !== position);
-    this.isActive = this.#targets.length > 0;
+    this.#refreshActive();
     for (const effect of this.#effects)
       if (effect.position === position && nodes.some(({ id }) => id === effect.node)) this.#endEffect(effect);
+  }
+
+  #refreshActive(): void {
+    this.isActive = this.#targets.length > 0;
+    for (const { disk } of this.#world.nodes) disk.gate.watchesCalls = this.isActive;
   }
 
   /** Throws again if a fault has stopped the running handler, so that nothing it does afterward takes effect. */
@@ -317,7 +322,7 @@ export class CallInterceptor {
     this.#targets = targets;
     this.#effects = effects;
     this.#lastId = lastId;
-    this.isActive = targets.length > 0;
+    this.#refreshActive();
   }
 }
 

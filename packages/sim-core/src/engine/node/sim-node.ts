@@ -109,7 +109,7 @@ export class SimNode {
       isSeenByProgram: () => world.isInHandler,
       // A process reports its own system calls, which the files on this disk only implement.
       beginCall: (method, file) =>
-        world.faults.calls.isActive && this.nodeKind.reportsCalls !== true
+        this.nodeKind.reportsCalls !== true
           ? world.faults.calls.interceptCall(this, diskCallOf(method, file))
           : undefined,
       stream: (kind) => streams.stream(`disk-faults/${kind}/${name}`),
