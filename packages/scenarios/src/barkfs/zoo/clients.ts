@@ -2,6 +2,7 @@
 import { afterBoot, changesReceived } from '../../wrappers.ts';
 import {
   APPLIED_ONCE,
+  ERRORS_HAVE_CAUSE,
   NAMESPACE_LINEARIZABLE,
   READ_CONTENTS,
   READ_FRESHNESS,
@@ -27,7 +28,7 @@ export const clientBugs: readonly PlantedBarkfsBug[] = [
     id: 'C2',
     summary: 'a restarted client reuses request numbers and gets replies meant for earlier requests',
     source: 'RadioHead #19',
-    expectedProperties: [USABLE_AGAIN, NAMESPACE_LINEARIZABLE, APPLIED_ONCE],
+    expectedProperties: [USABLE_AGAIN, NAMESPACE_LINEARIZABLE, APPLIED_ONCE, ERRORS_HAVE_CAUSE],
     needs: ['crash'],
     wrapFileClient: afterBoot((state) => {
       state.files.caller.nextNumber = 1;

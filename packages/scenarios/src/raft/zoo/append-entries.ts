@@ -2,6 +2,7 @@
 import { correctRaftRules, lastLogIndex } from '@barksim/barkfs-nodes/raft';
 import { changesSent, withHost } from '../../wrappers.ts';
 import {
+  BOUNDED_RESENDS,
   COMMITS_AS_TOLD,
   CONFIGURATION_SAFETY,
   CORE_CONVERGES,
@@ -206,7 +207,7 @@ export const appendEntriesBugs: readonly PlantedRaftBug[] = [
     summary: 'a follower does not acknowledge entries that it already has',
     source: 'KUDU-1469, Yugabyte #32876',
     // Only shows up after an ack is lost.
-    expectedProperties: ['raft/recovery', PROGRESS, NO_LIVELOCK, CORE_CONVERGES, COMMITS_AS_TOLD],
+    expectedProperties: ['raft/recovery', PROGRESS, NO_LIVELOCK, CORE_CONVERGES, COMMITS_AS_TOLD, BOUNDED_RESENDS],
     needs: ['partition'],
     wrap: withHost((host, state) => {
       const lastIndex = lastLogIndex(state);
