@@ -32,7 +32,7 @@ export interface Shortcuts {
 
 /** A node's operating system. Its memory and timers ignore pauses and outlive the program, but not a power loss. */
 export interface Kernel {
-  /** Whatever the node's runtime keeps here. Initially undefined. */
+  /** Data that the node's runtime keeps across restarts of its program. Initially undefined. */
   memory: unknown;
   /** Calls back after `delay` on the node's clock. The callback may send messages, but must not run the program. */
   after(delay: Micros, callBack: () => void): TimerId;
