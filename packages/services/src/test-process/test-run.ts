@@ -57,13 +57,6 @@ const MISSING_AWAIT =
   'add `await`, and use `for … of` instead of every() or forEach() with an async function. ' +
   'If you race requests on purpose, abort the slower ones';
 
-interface SetupFailure {
-  readonly problem: string;
-  /** The error without its ids, and the number of successful HTTP responses before it. */
-  readonly title: string;
-  readonly successCount: number;
-}
-
 export class TestRun {
   readonly pendingFetches = new PendingFetches();
   readonly #guest: Guest;
@@ -174,51 +167,52 @@ export class TestRun {
     }
   }
 
-  /** Never returns if the setup fails. */
+  /** Never returns if the setup fails, because the steps can't trust what it has left behind. */
   async #setUp(setup: () => unknown): Promise<void> {
-    const failure = await this.#trySetup(setup);
-    const mayBeTemporary = this.#options.startDelayMicros !== undefined && !hasRetryingSetup(this.#functions);
-    if (failure !== undefined && mayBeTemporary && !(await this.#failsAlike(setup, failure)))
-      this.#update({ checkingSinceMicros: this.#nowMicros, problem: null });
-    else this.#guest.use(({ probe }) => probe.always(!failure, 'setup', 'the setup succeeds', failure?.problem ?? ''));
-    if (failure !== undefined) await new Promise(() => {});
+    let problem = await this.#trySetup(setup);
+    const followsFault = this.#options.startDelayMicros !== undefined && !hasRetryingSetup(this.#functions);
+    if (problem !== undefined && followsFault) {
+      const last = await this.#retrySetup(setup);
+      if (last === undefined) return this.#skipSteps(problem);
+      problem += `. It ran after a fault in a node's first boot, and its last retry failed too: ${last}`;
+    }
+    this.#guest.use(({ probe }) => probe.always(problem === undefined, 'setup', 'the setup succeeds', problem ?? ''));
+    if (problem !== undefined) await new Promise(() => {});
   }
 
-  async #trySetup(setup: () => unknown): Promise<SetupFailure | undefined> {
-    const responsesBefore = this.#responses.length;
-    let failure: Omit<SetupFailure, 'successCount'> | undefined = { problem: 'it has not returned', title: '' };
+  /** Runs the setup once. Returns the problem, or undefined if it succeeds. */
+  async #trySetup(setup: () => unknown): Promise<string | undefined> {
+    let problem: string | undefined = 'it has not returned';
     const done = (async () => setup())().then(
-      () => (failure = undefined),
-      (error: unknown) => (failure = { problem: this.#describe(error), title: titleOfError(error, this.#guest.mask) }),
+      () => (problem = undefined),
+      (error: unknown) => (problem = this.#describe(error)),
     );
     await waitAtMost(this.#guest, done, SETUP_LIMIT_MICROS);
-    return failure && { ...failure, successCount: this.#responses.slice(responsesBefore).filter(mayBeSuccess).length };
+    return problem;
   }
 
-  /**
-   * Repeats a setup that has failed after a fault in a node's first boot, because another node may just have held a
-   * dead connection. Returns whether it keeps failing as it did at first. If not, the steps can't trust what it has
-   * left behind, and must be skipped.
-   */
-  async #failsAlike(setup: () => unknown, first: SetupFailure): Promise<boolean> {
+  /** Repeats the setup for as long as the system may take to recover. Returns the last problem if it never succeeds. */
+  async #retrySetup(setup: () => unknown): Promise<string | undefined> {
     const sinceMicros = this.#nowMicros;
     const endMicros = this.#options.startDelayMicros! + this.#options.recoveryLimitMicros;
-    let last = first;
-    do {
+    for (;;) {
       await sleep(this.#guest, Math.min(pauseAfter(this.#nowMicros - sinceMicros), endMicros - this.#nowMicros));
-      const failure = await this.#trySetup(setup);
-      if (failure === undefined) return false;
-      last = failure;
-    } while (this.#nowMicros < endMicros);
-    if (last.title === first.title && last.successCount === first.successCount) return true;
+      const problem = await this.#trySetup(setup);
+      if (problem === undefined || this.#nowMicros >= endMicros) return problem;
+    }
+  }
+
+  /** Ends a run whose setup has only succeeded on a retry, which may have done part of its work twice. */
+  #skipSteps(problem: string): Promise<never> {
     this.#guest.probe.report({
       rule: 'steps/succeed',
-      subject: "the setup fails after a fault in a node's first boot",
-      expected: 'the setup succeeds',
-      seen: `${first.problem}, and then ${last.problem}. This is harmless if the setup just can't run twice`,
+      subject: "the setup needed a retry after a fault in a node's first boot, so the steps were skipped",
+      expected: 'the setup succeeds at once',
+      seen: `${problem}. To test the steps after such a fault, make the setup retry its own requests`,
       isWarning: true,
     });
-    return false;
+    this.#update({ checkingSinceMicros: this.#nowMicros, problem: null });
+    return new Promise(() => {});
   }
 
   async #runClient(client: number): Promise<void> {

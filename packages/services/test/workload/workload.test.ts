@@ -50,9 +50,13 @@ describe('a workload', () => {
     expect(violations).toMatchObject([{ property: 'setup', atMicros: expect.toSatisfy((at) => at > 5 * SECOND) }]);
   });
 
-  it('is skipped if the setup only fails for a while after that fault', async () => {
+  it('is skipped with a warning if the setup only fails for a while after that fault', async () => {
     const { verdict, remarks, tested } = await run(scenarios.shakenAtBoot);
-    expect([verdict, remarks, tested.steps]).toEqual(['pass', [], undefined]);
+    expect([verdict, remarks, tested.steps]).toEqual([
+      'pass',
+      [expect.objectContaining({ kind: 'warning' })],
+      undefined,
+    ]);
   });
 
   it('delays listed faults that would start before it', async () => {

@@ -87,21 +87,26 @@ export function shutDown(node: SimNode, world: World): void {
 }
 
 function endProcess(node: SimNode, world: World): void {
-  if (node.isUp) {
-    node.disk.killProcess();
-    const { nodeKind } = node;
-    if (nodeKind.onProcessEnd !== undefined && node.state !== undefined) {
-      world.isInHandler = true;
-      nodeKind.onProcessEnd(node.state, node.host);
-      world.isInHandler = false;
-    }
-  }
+  if (node.isUp) node.disk.killProcess();
+  closeConnections(node, world);
   stopProcess(node, world);
 }
 
-export function beginOutage(node: SimNode, crash: WithLoss, world: World): void {
-  if (crash.loss === 'process') killProcess(node, world);
-  else losePower(node, crash, world);
+function closeConnections({ isUp, nodeKind, state, host }: SimNode, world: World): void {
+  if (!isUp || nodeKind.onProcessEnd === undefined || state === undefined) return;
+  world.isInHandler = true;
+  nodeKind.onProcessEnd(state, host);
+  world.isInHandler = false;
+}
+
+/**
+ * A power loss in a first boot closes the node's connections, as if its process had died a moment earlier. Otherwise
+ * the test's setup, which expects no faults, would run into the dead connections that the other nodes still hold.
+ */
+export function beginOutage(node: SimNode, crash: WithLoss & { readonly fromBoot?: boolean }, world: World): void {
+  if (crash.loss === 'process') return killProcess(node, world);
+  if (crash.fromBoot === true) closeConnections(node, world);
+  losePower(node, crash, world);
 }
 
 function stopProcess(node: SimNode, world: World): void {
