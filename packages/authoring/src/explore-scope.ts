@@ -79,6 +79,7 @@ export function exploreScope(
     plan: { settings, nodeCounts, faults: [], isExplored: true },
     bounds: { crashes: faults.allows('crash') ? 1 : 0, errors: Math.min(diskErrors.length, 1), ...bounds },
     ...(diskErrors.length > 0 && { diskErrors }),
+    hasAtomicFirstBoot: faults.hasAtomicFirstBoot,
     servers,
     symmetric: [...new Set(symmetric)].map((group) => cluster.roster.groups[group] ?? []),
     stopsClocks: stopClocks,

@@ -11,7 +11,7 @@ import {
   type Scenario,
   type ExploreScope,
 } from '@barksim/sim-core';
-import { timerEvent, type Effect, type StepFaults } from './node-states.ts';
+import { BOOT, timerEvent, type Effect, type StepFaults } from './node-states.ts';
 import type { FoundViolation } from './search.ts';
 
 /** Virtual time between a counterexample's events. It is long enough for a disk sync to finish. */
@@ -47,19 +47,27 @@ function timeOf(step: number): Micros {
   return (step + 1) * STEP_MICROS;
 }
 
-function faultsOf({ survives, error }: StepFaults, nodes: readonly NodeId[], step: number): Fault[] {
+function faultsOf({ survives, error }: StepFaults, nodes: readonly NodeId[], atMicros: Micros): Fault[] {
   const faults: Fault[] = [];
   if (survives !== undefined) {
     // Crash after the handler has run, but before its writes are durable.
-    const at = timeOf(step) + 1;
+    const at = atMicros + 1;
     faults.push({ kind: 'crash', nodes, ...(survives !== 'nothing' && { survives }), at, until: at + CRASH_MICROS });
   }
   if (error !== undefined) {
     const { isRestarted, cause, ...call } = error;
     const action = cause === 'disk-full' ? 'cut-write' : 'fail';
     const restart = isRestarted && { restartAfterMicros: CRASH_MICROS };
-    const window = { at: timeOf(step) - 1, until: timeOf(step + 1) - 1 };
-    faults.push({ kind: 'call-fault', nodes, action, ...call, ...restart, ...window });
+    const start = atMicros === 0 ? { at: 0, fromBoot: true } : { at: atMicros - 1 };
+    faults.push({
+      kind: 'call-fault',
+      nodes,
+      action,
+      ...call,
+      ...restart,
+      ...start,
+      until: atMicros + STEP_MICROS - 1,
+    });
   }
   return faults;
 }
@@ -94,7 +102,8 @@ class PathSchedule {
         if (!isDuplicated) this.#pending = this.#pending.filter((other) => other !== handled);
         this.#interventions.push({ on: handled.on, action: 'at', atMicros: timeOf(step) });
       }
-      this.#faults.push(...faultsOf(outcome, [node], step));
+      // In an ordinary run, all nodes boot at time 0.
+      this.#faults.push(...faultsOf(outcome, [node], event === BOOT ? 0 : timeOf(step)));
       for (const effect of outcome.effects) this.#add(node, effect);
     }
     for (const [place, { on, isTimer }] of this.#pending.entries()) {

@@ -180,14 +180,17 @@ export class NodeStates {
       callCount = Math.max(callCount, run.disk.calls.length);
       add(run, { survives });
     }
-    // As in a normal run, faults start after the first boot.
-    const hasErrors = this.#mayFail && handled.event !== BOOT;
+    const hasErrors = this.#mayFail && !this.#isSpared(handled);
     const { diskErrors = ['disk-errors', 'disk-full', 'sync-fails'] } = this.#scope;
     for (const cause of hasErrors ? diskErrors : [])
       for (let position = 0; position < callCount; position += 1)
         for (const { run, survives } of this.#runAllChoices(handled, { position, cause }))
           if (run.disk.hasFailed) add(run, { survives, error: recoverFromError(run) });
     return [...outcomes.values()];
+  }
+
+  #isSpared({ event }: NodeEvent): boolean {
+    return event === BOOT && this.#scope.hasAtomicFirstBoot === true;
   }
 
   /** Runs an event with each combination of random choices, and with each power loss that can interrupt it. */
@@ -202,7 +205,7 @@ export class NodeStates {
       const run = this.#execute(handled, choices, { failingCall });
       // A node can also crash before the event's first sync completes.
       const isSyncing = run.settle() && !run.disk.isClean;
-      if (this.#mayCrash && (isSyncing || handled.event === CRASH)) {
+      if (this.#mayCrash && !this.#isSpared(handled) && (isSyncing || handled.event === CRASH)) {
         const writeCount = run.disk.earlier.length;
         for (let keptCount = 0; keptCount <= writeCount; keptCount += 1) {
           const crashed = this.#execute(handled, choices.repeat(), { failingCall });

@@ -174,6 +174,33 @@ describe('disk errors', () => {
   });
 });
 
+describe.each([
+  [['crash'], 'crash'],
+  [['disk-errors'], 'call-fault'],
+] as const)('with the faults %j, the first boot', (kinds, kind) => {
+  const store = program({
+    start({ disk }) {
+      if (disk.cell('header').read() === undefined) {
+        disk.cell('header').write(1);
+        disk.cell('body').write(1);
+        disk.sync();
+      }
+      return { isWhole: disk.cell('body').read() !== undefined };
+    },
+  });
+  const checks = [always('the store is whole', ({ store }: any) => store.state.isWhole)];
+  const exploreWith = (atomicFirstBoot: boolean) =>
+    explore(defineScenario({ name: 'store', nodes: { store }, faults: { kinds, atomicFirstBoot }, checks }));
+
+  it('can be interrupted, and an ordinary run confirms that', () => {
+    expect(exploreWith(false).report?.plan.faults).toMatchObject([{ kind }]);
+  });
+
+  it('is spared if the scenario declares it atomic', () => {
+    expect(exploreWith(true).end).toBe('complete');
+  });
+});
+
 it('refuses to skip progress() silently', () => {
   const options = { name: 'idle', nodes: { node: program({ start: () => ({}) }) }, checks: [progress()] };
   expect(() => explore(defineScenario(options))).toThrow('the search ignores progress()');

@@ -50,6 +50,8 @@ export class FaultPlan {
   readonly isDefault: boolean;
   /** Whether the scenario's file system keeps writes in order. */
   readonly hasOrderedWrites: boolean;
+  /** Whether random faults spare each node's first boot. */
+  readonly hasAtomicFirstBoot: boolean;
   /** Whether a check such as `raftKit` adds faults of its own. */
   readonly hasKit: boolean;
   /** Whether the scenario has a `faults` option that says more than the default. */
@@ -82,6 +84,8 @@ export class FaultPlan {
       throw new ContractError(`'${both}' is in both \`faults.kinds\` and \`faults.except\`: remove it from one`);
     if (!this.isDrawn && except.length > 0) throw needsKinds('faults.except');
     if (!this.isDrawn && timeouts !== undefined) throw needsKinds('faults.timeouts');
+    this.hasAtomicFirstBoot = options.atomicFirstBoot ?? false;
+    if (!this.isDrawn && this.hasAtomicFirstBoot) throw needsKinds('faults.atomicFirstBoot');
     this.hasOrderedWrites = options.orderedWrites ?? false;
     this.#except = atMost.lost === 0 ? [...except, 'lost-member'] : except;
     this.fixed = listed?.filter((kind) => typeof kind === 'object') ?? [];

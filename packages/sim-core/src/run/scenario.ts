@@ -165,6 +165,8 @@ export interface ExploreScope {
   readonly losesMessages: boolean;
   /** The disk errors to try, named after the faults that cause them. Default: all three. */
   readonly diskErrors?: readonly ('disk-errors' | 'disk-full' | 'sync-fails')[];
+  /** Whether a node's first boot is spared from crashes and disk errors. Default: false. */
+  readonly hasAtomicFirstBoot?: boolean;
   /** The scenario's checks, options and disk faults that the search ignores, such as `progress()`. Default: none. */
   readonly ignored?: readonly string[];
   /** Groups of interchangeable nodes. Default: none. */
