@@ -134,18 +134,14 @@ function drawKinds(definition: Definition, plan: Plan, streams: RandomStreams, p
     triggers: startMicros === 0 ? triggers : triggers.map((trigger) => ({ ...trigger, fromMicros: startMicros })),
   };
   const { atBoot, unprofiled } = drawFileFaults(streams, run, startMicros || Math.min(BOOT_MICROS, targets.endMicros));
+  const mayDisruptBoot = !faults.hasAtomicFirstBoot && !plan.faults.some(precedesBoot);
   const surviving = (list: Plan['faults']): Plan['faults'] =>
     withSurvivors(streams, { faults: list }, survivors).faults;
   return {
     ...withSurvivors(streams, drawn, survivors),
-    atBoot: mayDisruptBoot(definition, plan) ? surviving(atBoot) : [],
+    atBoot: mayDisruptBoot ? surviving(atBoot) : [],
     unprofiled: surviving(moveFaults(unprofiled, startMicros)),
   };
-}
-
-function mayDisruptBoot({ faultOptions }: Definition, plan: Plan): boolean {
-  // A custom budget may look at the nodes' states, which don't exist before the boot.
-  return faultOptions.atomicFirstBoot !== true && faultOptions.budget === undefined && !plan.faults.some(precedesBoot);
 }
 
 function withWork(definition: Definition, plan: Plan, streams: RandomStreams, hasFaults = false): Plan {

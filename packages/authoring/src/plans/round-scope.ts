@@ -36,8 +36,8 @@ export const BOOT_MICROS: Micros = 100 * MILLISECOND;
 const samples = new WeakMap<Definition, readonly DrawnRun<unknown>[]>();
 
 /** Returns when random faults start, apart from one at the first boot. */
-export function findFaultsStart({ driver, faultOptions }: Definition): Micros {
-  return driver?.startMicros ?? (faultOptions.atomicFirstBoot === true ? BOOT_MICROS : 0);
+export function findFaultsStart({ driver, faults }: Definition): Micros {
+  return driver?.startMicros ?? (faults.hasAtomicFirstBoot ? BOOT_MICROS : 0);
 }
 
 /**

@@ -22,7 +22,10 @@ export interface FaultBudget<F extends AnyFault = AnyFault> {
   readonly limits: readonly (DamageLimit | ImpairmentLimit)[];
   /** Whether damaging these nodes now would destroy the last intact copy of some data. Default: never. */
   losesLastCopy?(view: WorldView, damaged: readonly NodeId[]): boolean;
-  /** Whether this fault may start now. Targets such as `leader` are already resolved to node ids. Default: always. */
+  /**
+   * Whether this fault may start now. Targets such as `leader` are already resolved to node ids. For a fault with
+   * `fromBoot`, its node is down and has no state yet. Default: always.
+   */
   allows?(view: WorldView, fault: F): boolean;
 }
 

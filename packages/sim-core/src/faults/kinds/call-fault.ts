@@ -33,7 +33,7 @@ export const callFault: FaultDefinition<CallFault> = {
       name: 'code',
       type: 'count',
       default: null,
-      description: 'error status that the caller receives',
+      description: 'HTTP status that the caller receives',
       details: 'required for `answer`',
     },
     optional('awaits', 'text', 'kind of call that the `hold` action waits for', 'the same kind'),
