@@ -18,6 +18,7 @@ import { drawFailovers, FAILOVER_KINDS } from './failovers.ts';
 import type { FaultPlan } from './fault-plan.ts';
 import { supportsFault } from './fault-support.ts';
 import type { FaultTargets } from './fault-targets.ts';
+import { drawAtBoot, drawUnprofiled } from './file-faults.ts';
 import { listFailovers } from './focused/client-failovers.ts';
 import { drawFocusedRun, FOCUSES, type FocusOptions } from './focused/focused-runs.ts';
 import { drawOutageChains, OUTAGE_KINDS } from './outage-chains.ts';
@@ -101,11 +102,10 @@ export function drawFileFaults(
 ): { atBoot: Fault[]; unprofiled: Fault[] } {
   const random = streams.stream('faults/files');
   const isAllowed = run.allowed.draws('call-fault') && runMixOf(run.allowed, streams.seed, run.targets).sort !== 'calm';
-  const draw = (ppm: number, faultsOf: (targeter: CallTargeter) => Fault[]): Fault[] =>
-    isAllowed && random.chance(ppm) ? faultsOf(new CallTargeter(runTargetsOf(run))) : [];
+  const draws = (ppm: number): boolean => isAllowed && random.chance(ppm);
   return {
-    atBoot: draw(AT_BOOT_PPM, (targeter) => targeter.drawAtBoot(random, bootMicros)),
-    unprofiled: draw(UNPROFILED_PPM, (targeter) => targeter.drawUnprofiled(random)),
+    atBoot: draws(AT_BOOT_PPM) ? drawAtBoot(random, runTargetsOf(run), bootMicros) : [],
+    unprofiled: draws(UNPROFILED_PPM) ? drawUnprofiled(random, runTargetsOf(run)) : [],
   };
 }
 

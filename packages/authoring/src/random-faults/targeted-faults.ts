@@ -10,27 +10,19 @@
  *
  * Other runs consist of power losses that tear file operations. One loss rarely leaves the exact state that a recovery
  * can't handle, so these runs have several.
- *
- * Two sorts of file operations are outside that rotation, so any run may get a fault on one: those of the first boot,
- * and those that the profiling run didn't make at all.
  */
 import {
-  canAffect,
   MILLISECOND,
-  SECOND,
   SeededStreams,
   shuffled,
   stopsCaller,
   type CallAction,
   type CallFault,
-  type FaultWindow,
   type Micros,
-  type NodeId,
   type RandomStream,
 } from '@barksim/sim-core';
-import { listSurvivors, type SurvivorOptions } from './draw-survivors.ts';
-import type { FaultTargets } from './fault-targets.ts';
-import type { ActivityProfile, ProfiledCall } from './profile.ts';
+import { CallChoices, FILE_ACTIONS, type TargetingOptions } from './call-choices.ts';
+import type { ProfiledCall } from './profile.ts';
 
 /** The number of runs over which to spread all combinations of call and fault. Large services need more. */
 const RUNS_PER_ROUND = 16;
@@ -79,36 +71,11 @@ const VARIANTS: readonly Variant[] = [
   { actions: ['kill', 'crash'], isEarly: true },
 ];
 
-/** The ways to disrupt a call that is outside the rotation, such as one that a node makes while it recovers. */
-const FILE_ACTIONS: readonly CallAction[] = ['kill', 'crash', 'crash', 'fail', 'cut-write'];
 /** Guesses at how many calls a recovery makes, because the profiling run has none. */
 const RECOVERY_CALL_COUNTS = [4, 8, 16, 64];
-/** A first boot's calls are equally likely targets, except that no kind of call gets more than this many shares. */
-const MAX_BOOT_SHARES = 8;
-/** Guesses at how many kinds of file operations a run makes that the profiling run didn't. */
-const UNPROFILED_KIND_COUNTS = [1, 4, 8];
 
 /** The ways to disrupt a follow-up call, such as a retry, after a first call has been disrupted. */
 const SECOND_ACTIONS: readonly CallAction[] = ['fail', 'fail', 'fail', 'lose-reply', 'delay', 'crash'];
-
-/** Options for `CallTargeter`. Only the `servers` may be stopped or sent a made-up response. */
-export interface TargetingOptions extends Pick<
-  FaultTargets,
-  'groups' | 'servers' | 'ownServers' | 'endMicros' | 'nodeKinds'
-> {
-  readonly profile: Pick<ActivityProfile, 'calls' | 'bootEndMicros' | 'timeouts' | 'work' | 'diskUsers'>;
-  /** The actions that the scenario allows for stopping a node. */
-  readonly stops: readonly CallAction[];
-  readonly survivors: SurvivorOptions;
-  /** The status codes that a proxy can respond with. Must not be empty if any call is `proxied`. */
-  readonly proxyCodes: readonly number[];
-  /** Whether a fault must say in advance which node it stops, so that a limit on impaired nodes can be enforced. */
-  readonly stopsKnownNodes: boolean;
-  /** Whether messages must stay in order. Default: false. */
-  readonly isFifo?: boolean;
-  /** Whether the scenario rules out message loss on working links. Default: false. */
-  readonly keepsMessages?: boolean;
-}
 
 interface CallTarget extends Variant {
   readonly call: ProfiledCall;
@@ -116,6 +83,7 @@ interface CallTarget extends Variant {
 
 export class CallTargeter {
   readonly #options: TargetingOptions;
+  readonly #choices: CallChoices;
   readonly #targets: readonly CallTarget[];
   /** The write calls whose callee can be crashed right after it replies. Commits come first. */
   readonly #acknowledged: readonly ProfiledCall[];
@@ -126,19 +94,20 @@ export class CallTargeter {
 
   constructor(options: TargetingOptions) {
     this.#options = options;
+    this.#choices = new CallChoices(options);
     const { cheap, costly } = MAX_TARGETS_PER_RUN;
     this.#maxTargets = Math.min(Math.max(Math.floor(options.profile.work / WORK_PER_TARGET), cheap), costly);
     const calls = options.profile.calls.filter(
-      (call) => this.#countAfter(0, call) > 0 && this.#callersOf(call).length > 0,
+      (call) => this.#countAfter(0, call) > 0 && this.#choices.callersOf(call).length > 0,
     );
     this.#targets = calls.flatMap((call) =>
       VARIANTS.flatMap(({ actions, ...variant }) => {
-        const possible = actions.filter((action) => this.#isPossible(call, action));
+        const possible = actions.filter((action) => this.#choices.isPossible(call, action));
         return possible.length === 0 ? [] : [{ ...variant, call, actions: possible }];
       }),
     );
     this.#acknowledged = options.stops.includes('crash') ? this.#findAcknowledged(calls) : [];
-    this.#tearable = calls.filter((call) => call.medium === 'file' && this.#isPossible(call, 'crash'));
+    this.#tearable = calls.filter((call) => call.medium === 'file' && this.#choices.isPossible(call, 'crash'));
     const { length } = this.#tearable;
     this.#tearingPeriod = length === 0 ? undefined : BigInt(Math.round((TEARING.period * calls.length) / length));
   }
@@ -156,7 +125,7 @@ export class CallTargeter {
       return hasDisk(call) ? 1 : 2;
     };
     return writes
-      .filter((call) => this.#calleesOf(call).length > 0)
+      .filter((call) => this.#choices.calleesOf(call).length > 0)
       .filter((call) => hasDisk(call) || writes.some(({ group }) => group === call.calleeGroup))
       .sort((left, right) => rank(left) - rank(right));
   }
@@ -186,13 +155,7 @@ export class CallTargeter {
   #drawTearing(random: RandomStream): CallFault {
     const fault = this.#draw(random, { call: random.pick(this.#tearable), actions: ['crash'] });
     const durationMicros = random.int(MILLISECOND, 10 * MILLISECOND);
-    return this.#withPartialLoss(random, { ...fault, durationMicros });
-  }
-
-  #withPartialLoss(random: RandomStream, fault: CallFault): CallFault {
-    const choices = listSurvivors(fault.nodes, this.#options.survivors);
-    const partial = choices.filter((survives) => survives !== 'nothing' && survives !== 'everything');
-    return partial.length > 0 ? { ...fault, survives: random.pick(partial) } : fault;
+    return this.#choices.withPartialLoss(random, { ...fault, durationMicros });
   }
 
   /** Crashes callees right after they acknowledge a write. Returns no faults for most runs (see `CALLEE_CRASHES`). */
@@ -203,7 +166,7 @@ export class CallTargeter {
     const first = Number(((targetedRun / period) * BigInt(count)) % BigInt(calls.length));
     return Array.from({ length: count }, (_, position) => {
       const call = calls[(first + position) % calls.length]!;
-      const callees = this.#calleesOf(call);
+      const callees = this.#choices.calleesOf(call);
       return {
         ...this.#draw(random, { call, actions: ['crash-callee'] }),
         callees: this.#options.stopsKnownNodes ? [random.pick(callees)] : callees,
@@ -242,99 +205,9 @@ export class CallTargeter {
     return [repeated(random, { ...this.#draw(random, target, at), occurrence: 1 })];
   }
 
-  /** Returns a fault on a file operation of the first boot, or an empty list if there is none to disrupt. */
-  drawAtBoot(random: RandomStream, until: Micros): CallFault[] {
-    const { profile, stops } = this.#options;
-    const countAtBoot = (call: ProfiledCall): number =>
-      Math.ceil(
-        call.times.filter((time) => time <= (profile.bootEndMicros ?? 0)).length / this.#callersOf(call).length,
-      );
-    const calls = profile.calls
-      .filter((call) => call.medium === 'file' && this.#callersOf(call).length > 0)
-      .flatMap((call) => Array<ProfiledCall>(Math.min(countAtBoot(call), MAX_BOOT_SHARES)).fill(call));
-    // A disk error needs a restart, or else the program might only stop on it in the middle of the test's setup.
-    const actions = FILE_ACTIONS.filter((action) => stopsCaller(action) || stops.includes('kill'));
-    return this.#drawOnFile(random, calls, actions, (call, action) => ({
-      call: call.kind,
-      occurrence: random.int(1, countAtBoot(call)),
-      ...(!stopsCaller(action) && { restartAfterMicros: until }),
-      fromBoot: true,
-      at: 0,
-      until,
-    }));
-  }
-
-  /** Returns a fault on a file operation that the profiling run didn't make, in case this run makes one. */
-  drawUnprofiled(random: RandomStream): CallFault[] {
-    const { groups, nodeKinds, ownServers, profile, endMicros, stopsKnownNodes } = this.#options;
-    const calls = Object.entries(groups).flatMap(([group, [node]]): ProfiledCall[] => {
-      if (node === undefined || !ownServers.includes(node)) return [];
-      const anyWrite = { kind: 'write *', medium: 'file', group, onlyReads: false, times: [], timeouts: [] } as const;
-      if (nodeKinds?.[node]!.reportsCalls === true) return [anyWrite];
-      // A state machine that never uses its disk has nothing to recover.
-      return profile.diskUsers.includes(group) ? [{ ...anyWrite, isAtomic: true }] : [];
-    });
-    // A limit on impaired nodes counts the fault for as long as it waits, so leave most of the run to other faults.
-    const lengthMicros = stopsKnownNodes ? Math.ceil(endMicros / 4) : endMicros;
-    const at = random.int(0, endMicros - lengthMicros);
-    return this.#drawOnFile(random, calls, FILE_ACTIONS, ({ group }) => ({
-      knownFileCalls: profile.calls.flatMap((call) =>
-        call.group === group && call.medium === 'file' ? call.kind : [],
-      ),
-      occurrence: random.int(1, random.pick(UNPROFILED_KIND_COUNTS)),
-      at,
-      until: at + lengthMicros,
-    }));
-  }
-
-  /** Picks one of the file operations, one of its callers and an action. `select` says which calls the fault counts. */
-  #drawOnFile(
-    random: RandomStream,
-    calls: readonly ProfiledCall[],
-    actions: readonly CallAction[],
-    select: (call: ProfiledCall, action: CallAction) => Partial<CallFault> & FaultWindow,
-  ): CallFault[] {
-    const choices = calls.flatMap((call) =>
-      actions.filter((action) => this.#isPossible(call, action)).map((action) => ({ call, action })),
-    );
-    if (choices.length === 0) return [];
-    const { call, action } = random.pick(choices);
-    const nodes = [random.pick(this.#callersOf(call))];
-    const duration = this.#drawDuration(random, call, action);
-    const fault: CallFault = { kind: 'call-fault', nodes, action, ...duration, ...select(call, action) };
-    // These operations get few tries, so favor the power losses that do the most damage.
-    return [action === 'crash' && random.chance(500_000) ? this.#withPartialLoss(random, fault) : fault];
-  }
-
   /** Counts the calls from just after `at` until the faults end. That leaves out the first boot and the setup. */
   #countAfter(at: Micros, { times }: ProfiledCall): number {
     return times.filter((time) => time > at && time < this.#options.endMicros).length;
-  }
-
-  #callersOf({ group }: ProfiledCall): readonly NodeId[] {
-    return this.#options.groups[group] ?? [];
-  }
-
-  /** Returns the callees that faults are allowed to stop. */
-  #calleesOf({ calleeGroup }: ProfiledCall): readonly NodeId[] {
-    const { groups, servers } = this.#options;
-    return calleeGroup === undefined ? [] : (groups[calleeGroup] ?? []).filter((node) => servers.includes(node));
-  }
-
-  #isPossible(call: ProfiledCall, action: CallAction): boolean {
-    const { servers, stops, stopsKnownNodes, isFifo = false, keepsMessages = false } = this.#options;
-    const isServer = servers.includes(this.#callersOf(call)[0]!);
-    const isMessage = call.medium === 'message';
-    if (!canAffect(action, { ...call, isOrdered: isMessage && isFifo })) return false;
-    if (isMessage && action === 'fail' && keepsMessages) return false;
-    if (stopsCaller(action)) return isServer && stops.includes(action);
-    // Most state machines stop on a disk error.
-    if (call.isAtomic === true && !stops.includes('kill')) return false;
-    // Any other program may stop too, and a limit on impaired nodes only counts a fault that restarts it.
-    if (call.medium === 'file' && stopsKnownNodes && !stops.includes('kill')) return false;
-    // An abort tests the receiver. To the caller, it looks like a lost reply.
-    if (action === 'abort') return !isServer;
-    return isServer || !(call.medium === 'file' || action === 'answer');
   }
 
   #draw(random: RandomStream, { call, actions, awaitsOther, isLong }: CallTarget, at: Micros = 0): CallFault {
@@ -344,8 +217,8 @@ export class CallTargeter {
     const effect = random.pick(effects);
     const { action } = effect;
     const others = this.#options.profile.calls.filter((other) => other !== call && other.medium === call.medium);
-    const nodes = this.#drawCallers(random, call, action);
-    const callCount = Math.ceil((this.#countAfter(at, call) * nodes.length) / this.#callersOf(call).length);
+    const nodes = this.#choices.drawCallers(random, call, action);
+    const callCount = Math.ceil((this.#countAfter(at, call) * nodes.length) / this.#choices.callersOf(call).length);
     // Favor early calls: the fault needs time to take effect, and this run may make fewer calls than the profile shows.
     const occurrence = Math.min(random.int(1, callCount || 1), random.int(1, callCount || 1));
     return {
@@ -355,7 +228,7 @@ export class CallTargeter {
       ...effect,
       ...(awaitsOther && others.length > 0 && { awaits: random.pick(others).kind }),
       occurrence,
-      ...(isLong ? this.#drawLongDuration(random) : this.#drawDuration(random, call, action)),
+      ...(isLong ? this.#drawLongDuration(random) : this.#choices.drawDuration(random, call, action)),
       at,
       until: this.#options.endMicros,
     };
@@ -364,85 +237,28 @@ export class CallTargeter {
   /** Adds a fault on a follow-up call, such as a retry. The engine finds that call at run time. */
   #drawSecond(random: RandomStream, call: ProfiledCall, { at, until }: CallFault): CallFault[] {
     const action = random.pick(SECOND_ACTIONS);
-    if (!this.#isPossible(call, action)) return [];
-    const nodes = this.#drawCallers(random, call, action);
+    if (!this.#choices.isPossible(call, action)) return [];
+    const nodes = this.#choices.drawCallers(random, call, action);
     const follows = random.pick(['any-call', 'new-call'] as const);
     const second = { nodes, action, follows, occurrence: random.pick([1, 1, 1, 2, 3]) };
-    return [{ kind: 'call-fault', ...second, ...this.#drawDuration(random, call, action), at, until: until! }];
+    return [{ kind: 'call-fault', ...second, ...this.#choices.drawDuration(random, call, action), at, until: until! }];
   }
 
   /** Narrows `stop` to one node, and adds a fault on one of that node's first calls after its restart. */
   #drawDuringRecovery(random: RandomStream, call: ProfiledCall, stop: CallFault): CallFault[] {
     const { at, until, occurrence = 1 } = stop;
     const nodes = [random.pick(stop.nodes)];
-    const action = random.pick(FILE_ACTIONS.filter((each) => this.#isPossible(call, each)));
+    const action = random.pick(FILE_ACTIONS.filter((each) => this.#choices.isPossible(call, each)));
     const second = { nodes, action, occurrence: random.int(1, random.pick(RECOVERY_CALL_COUNTS)), at, until: until! };
     return [
       { ...stop, nodes, occurrence: Math.ceil(occurrence / stop.nodes.length) },
-      { kind: 'call-fault', follows: 'any-call', ...second, ...this.#drawDuration(random, call, action) },
+      { kind: 'call-fault', follows: 'any-call', ...second, ...this.#choices.drawDuration(random, call, action) },
     ];
-  }
-
-  #mayRestart(call: ProfiledCall, action: CallAction): boolean {
-    return call.medium === 'file' && !stopsCaller(action) && this.#options.stops.includes('kill');
-  }
-
-  /**
-   * Decides whether the fault restarts the caller after a disk error. A Linux program may stop serving. A state machine
-   * usually stops, and must be back by the time that the faults end. A Node.js process must carry on or exit by itself,
-   * but only a restart shows what the error has done to its files.
-   */
-  #drawRestart(random: RandomStream, call: ProfiledCall): boolean {
-    const { nodeKinds, stopsKnownNodes } = this.#options;
-    const isBlackBox = nodeKinds?.[this.#callersOf(call)[0]!]!.isBlackBox === true;
-    return call.isAtomic === true || isBlackBox || stopsKnownNodes || random.chance(500_000);
-  }
-
-  #drawCallers(random: RandomStream, call: ProfiledCall, action: CallAction): readonly NodeId[] {
-    const callers = this.#callersOf(call);
-    return (stopsCaller(action) || this.#mayRestart(call, action)) && this.#options.stopsKnownNodes
-      ? [random.pick(callers)]
-      : callers;
   }
 
   #drawLongDuration(random: RandomStream): Pick<CallFault, 'durationMicros'> {
     const { endMicros } = this.#options;
     return { durationMicros: random.int(Math.floor(endMicros / 3), endMicros) };
-  }
-
-  #drawDuration(
-    random: RandomStream,
-    call: ProfiledCall,
-    action: CallAction,
-  ): Pick<CallFault, 'durationMicros' | 'restartAfterMicros'> {
-    const { profile, endMicros } = this.#options;
-    // Sometimes ignore the profiled timeouts, because a lease or lock can expire without a timer.
-    const anyTimeout = random.chance(750_000) ? random.pick(profile.timeouts) : random.int(SECOND, 4 * SECOND);
-    const ownTimeout = call.timeouts.length > 0 ? random.pick(call.timeouts) : anyTimeout;
-    const lasting = (timeout: Micros, leastPercent: number, mostPercent: number) => ({
-      durationMicros: Math.min(Math.ceil((timeout * random.int(leastPercent, mostPercent)) / 100), endMicros),
-    });
-    switch (action) {
-      case 'delay':
-      case 'delay-reply':
-        if (random.chance(200_000)) return lasting(ownTimeout, 30, 99);
-        return lasting(random.chance(600_000) ? ownTimeout : anyTimeout, 105, 200);
-      case 'abort':
-        // Use a short delay, so that the server is often still waiting for its own first call.
-        return { durationMicros: random.int(100, random.pick([500, 500, 20 * MILLISECOND])) };
-      case 'hold':
-        return lasting(Math.max(ownTimeout, ...call.timeouts), 90, 95);
-      case 'pause':
-        return lasting(anyTimeout, 105, 200);
-      case 'kill':
-      case 'crash':
-      case 'crash-callee':
-        return lasting(random.chance(700_000) ? 200 * MILLISECOND : anyTimeout, 5, 150);
-      default:
-        return this.#mayRestart(call, action) && this.#drawRestart(random, call)
-          ? { restartAfterMicros: lasting(anyTimeout, 10, 150).durationMicros }
-          : {};
-    }
   }
 }
 

@@ -1,6 +1,7 @@
 import { SECOND, SeededStreams, type CallFault } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
-import { CallTargeter, type TargetingOptions } from '../../src/random-faults/targeted-faults.ts';
+import type { TargetingOptions } from '../../src/random-faults/call-choices.ts';
+import { CallTargeter } from '../../src/random-faults/targeted-faults.ts';
 import type { ProfiledCall } from '../../src/random-faults/profile.ts';
 
 /** Returns the first runs' faults for a service with 40 kinds of reads followed by 40 kinds of writes. */

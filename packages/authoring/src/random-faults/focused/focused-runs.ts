@@ -35,7 +35,7 @@ import type { SwarmCluster } from '../kinds/drawing.ts';
 import { drawKind, type DrawableKind } from '../kinds/generator.ts';
 import type { ProfiledCall } from '../profile.ts';
 import type { Turn } from '../run-mix.ts';
-import type { TargetingOptions } from '../targeted-faults.ts';
+import type { TargetingOptions } from '../call-choices.ts';
 import { FIRST_OUTAGE_MICROS, planFirstOutage, planOutages } from './lasting-outage.ts';
 
 /** Failure situations that each get a run to themselves, with no unrelated faults. Seeds cycle through this list. */
