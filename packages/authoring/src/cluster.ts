@@ -3,7 +3,6 @@ import {
   callOptions,
   ContractError,
   nodeKindOf,
-  SKIP_CHECK,
   type AnyProgram,
   type DurableView,
   type Micros,
@@ -267,10 +266,9 @@ export class Cluster {
     ]);
   }
 
-  /** With `skipsInterrupted`, reading a state that a fault has left half updated throws `SKIP_CHECK`. */
-  view(view: WorldView, skipsInterrupted = false): NodeViews {
+  view(view: WorldView, onInterrupted?: () => void): NodeViews {
     const groups = this.#groups.map(({ name, ids, isSingle }) => {
-      const nodes = ids.map((id) => new LiveNodeView(view, id, skipsInterrupted));
+      const nodes = ids.map((id) => new LiveNodeView(view, id, onInterrupted));
       return [name, isSingle ? (nodes[0] as NodeView) : nodes];
     });
     return Object.setPrototypeOf(Object.fromEntries(groups), this.#groupGuard);
@@ -281,17 +279,17 @@ class LiveNodeView implements NodeView {
   readonly id: NodeId;
   readonly name: string;
   readonly #view: WorldView;
-  readonly #skipsInterrupted: boolean;
+  readonly #onInterrupted: (() => void) | undefined;
 
-  constructor(view: WorldView, id: NodeId, skipsInterrupted: boolean) {
+  constructor(view: WorldView, id: NodeId, onInterrupted: (() => void) | undefined) {
     this.id = id;
     this.name = view.nameOf(id);
     this.#view = view;
-    this.#skipsInterrupted = skipsInterrupted;
+    this.#onInterrupted = onInterrupted;
   }
 
   get state(): unknown {
-    if (this.#skipsInterrupted && this.#view.isInterrupted(this.id)) throw SKIP_CHECK;
+    if (this.#onInterrupted !== undefined && this.#view.isInterrupted(this.id)) this.#onInterrupted();
     return this.#view.stateOf(this.id);
   }
 

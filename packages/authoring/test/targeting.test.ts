@@ -7,6 +7,7 @@ import {
   SeededStreams,
   type CallFault,
   type Fault,
+  type FaultBudget,
   type Scenario,
 } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
@@ -16,24 +17,26 @@ import { always, defineScenario, program, type Node, type Program } from '../src
 type Message = { readonly type: 'ask' } | { readonly type: 'answer' };
 
 /** Sends its peers a request every second, with a 300 ms timeout. */
-const asker = program({
-  start(node: Node<Message>) {
-    node.after('1s', 'tick');
-    return { timeout: 0 };
-  },
-  on: {
-    ask: (_state, _message, from, node) => node.send(from, { type: 'answer' }),
-    answer: (state, _message, _from, node) => node.cancelTimer(state.timeout),
-  },
-  timers: {
-    tick(state, node) {
-      node.send(node.peers, { type: 'ask' });
-      state.timeout = node.after('300ms', 'timeout');
+const askerWith = (onTimeout: (node: Node<Message>) => object) =>
+  program({
+    start(node: Node<Message>) {
       node.after('1s', 'tick');
+      return { timeout: 0 };
     },
-    timeout() {},
-  },
-});
+    on: {
+      ask: (_state, _message, from, node) => node.send(from, { type: 'answer' }),
+      answer: (state, _message, _from, node) => node.cancelTimer(state.timeout),
+    },
+    timers: {
+      tick(state, node) {
+        node.send(node.peers, { type: 'ask' });
+        state.timeout = node.after('300ms', 'timeout');
+        node.after('1s', 'tick');
+      },
+      timeout: (state, node) => void Object.assign(state, onTimeout(node)),
+    },
+  });
+const asker = askerWith(() => ({}));
 
 const scenarioWith = (faults: FaultChoice<'asker'>): Scenario =>
   defineScenario({ name: 'askers', nodes: { asker: [3, asker] }, faults });
@@ -103,9 +106,9 @@ it("draws no disk faults for nodes that don't use a disk, unless the scenario li
 
 describe('the default faults reach file operations', () => {
   /** Returns the call faults of the first seed that breaks a store whose cells `first` and `second` belong together. */
-  function findBreakingFaults(store: Program<any, any>): CallFault[] {
+  function findBreakingFaults(store: Program<any, any>, faults: FaultChoice<'store'> = {}): CallFault[] {
     const checks = [always('both or neither', (nodes) => nodes.store.every((node: any) => !node.state.isBroken))];
-    const scenario = defineScenario({ name: 'store', nodes: { store: [2, store] }, checks });
+    const scenario = defineScenario({ name: 'store', nodes: { store: [2, store] }, faults, checks });
     for (let seed = 0; seed < 300; seed += 1) {
       const { violations, plan, affectedCalls } = runSeed(scenario, String(seed));
       if (violations.length > 0) return affectedCalls.map(({ position }) => plan.faults[position] as CallFault);
@@ -124,35 +127,30 @@ describe('the default faults reach file operations', () => {
     return { isBroken: disk.cell('first').read() === undefined };
   }
 
+  const installer = program({ start: (node) => (node.clock.wall() === 0 ? writeBoth(node) : { isBroken: false }) });
+
   it('that only the first boot makes', () => {
-    const store = program({ start: (node) => (node.clock.wall() === 0 ? writeBoth(node) : { isBroken: false }) });
-    expect(findBreakingFaults(store)).toContainEqual(expect.objectContaining({ call: 'write first', fromBoot: true }));
+    expect(findBreakingFaults(installer)).toContainEqual(
+      expect.objectContaining({ call: 'write first', fromBoot: true }),
+    );
+  });
+
+  it('that only the first boot makes, if the scenario has its own budget', () => {
+    const budget: FaultBudget = { limits: [], allows: (view) => view.isUp(0) || view.isUp(1) };
+    expect(findBreakingFaults(installer, { budget })).toContainEqual(expect.objectContaining({ fromBoot: true }));
+  });
+
+  it('and say what to do if the budget reads a node that has not booted', () => {
+    const budget: FaultBudget = { limits: [], allows: (view) => !view.stateOf(0).isBroken };
+    expect(() => findBreakingFaults(installer, { budget })).toThrow('check `view.isUp(node)` first');
   });
 
   it('that only a timeout leads to', () => {
-    const store = program({
-      start(node: Node<Message>) {
-        node.after('1s', 'tick');
-        return { timeout: 0, isBroken: false, wasUsed: node.disk.cell('second').read() !== undefined };
-      },
-      on: {
-        ask: (_state, _message, from, node) => node.send(from, { type: 'answer' }),
-        answer: (state, _message, _from, node) => node.cancelTimer(state.timeout),
-      },
-      timers: {
-        tick(state, node) {
-          node.send(node.peers, { type: 'ask' });
-          state.timeout = node.after('300ms', 'timeout');
-          node.after('1s', 'tick');
-        },
-        timeout: (state, node) => void Object.assign(state, writeBoth(node)),
-      },
-    });
-    expect(findBreakingFaults(store)).toContainEqual(expect.objectContaining({ call: 'write first' }));
+    expect(findBreakingFaults(askerWith(writeBoth))).toContainEqual(expect.objectContaining({ call: 'write first' }));
   });
 });
 
-it.each(['fail', 'kill'] as const)('`always` skips the state that a call fault leaves half updated: %s', (action) => {
+describe.each(['fail', 'kill'] as const)('if the call fault `%s` leaves a state half updated, `always`', (action) => {
   const bank = program({
     start(node) {
       node.after('100ms', 'transfer');
@@ -166,10 +164,46 @@ it.each(['fail', 'kill'] as const)('`always` skips the state that a call fault l
       },
     },
   });
+  const clock = program({
+    start: (node) => ({ ticks: 0, timer: node.after('10ms', 'tick') }),
+    timers: {
+      tick: (state, node) => void Object.assign(state, { ticks: state.ticks + 1, timer: node.after('10ms', 'tick') }),
+    },
+  });
   const faults: Fault[] = [
     { kind: 'call-fault', nodes: [0], action, durationMicros: SECOND, at: 0, until: 3 * SECOND },
   ];
-  const checks = [always('no money is lost', ({ bank: { state } }: any) => state.from + state.to === 1)];
-  const report = runSeed(defineScenario({ name: 'bank', nodes: { bank }, faults, checks }), '1');
-  expect([report.affectedCalls.length, report.violations]).toEqual([1, []]);
+
+  function outcomeOf(condition: Parameters<typeof always>[1]): string {
+    const checks = [always('the condition', condition)];
+    const { verdict, remarks } = runSeed(defineScenario({ name: 'bank', nodes: { bank, clock }, faults, checks }), '1');
+    return remarks[0]?.kind ?? verdict;
+  }
+
+  it('only warns about a condition that fails on it', () => {
+    expect(outcomeOf(({ bank }: any) => bank.state.from + bank.state.to === 1)).toBe('warning');
+  });
+
+  it('is silent about a condition that holds on it, or skips the node', () => {
+    expect(outcomeOf(({ bank }: any) => bank.state.from >= 0)).toBe('pass');
+    expect(outcomeOf(({ bank }: any) => !bank.isUp || bank.state.from + bank.state.to === 1)).toBe('pass');
+  });
+
+  it("doesn't blame a condition for what it couldn't remember in that time", () => {
+    const ticksOneByOne: Parameters<typeof always>[1] = ({ bank, clock }: any, { memory }) => {
+      if (bank.state.from < 0) return false;
+      const last = memory.get('ticks') ?? 0;
+      memory.set('ticks', clock.state.ticks);
+      return clock.state.ticks <= last + 1;
+    };
+    expect(outcomeOf(ticksOneByOne)).toBe('warning');
+  });
+
+  it('still fails once the node is back', () => {
+    const isEarly = ({ bank, clock }: any): boolean => bank.state.from >= 0 && clock.state.ticks < 20;
+    const checks = [always('the condition', isEarly)];
+    expect(runSeed(defineScenario({ name: 'bank', nodes: { bank, clock }, faults, checks }), '1').verdict).toBe(
+      'violation',
+    );
+  });
 });

@@ -69,8 +69,11 @@ export interface CheckedCluster {
   readonly roster: Roster;
   /** The kind of each node, indexed by node id. */
   readonly nodeKinds: readonly NodeKind[];
-  /** Returns the nodes, keyed by group name. Each `NodeView` always reflects its node's current state. */
-  view(view: WorldView, skipsInterrupted?: boolean): NodeViews;
+  /**
+   * Returns the nodes, keyed by group name. Each `NodeView` always reflects its node's current state. `onInterrupted`
+   * is called just before each read of a state that a fault has left half updated.
+   */
+  view(view: WorldView, onInterrupted?: () => void): NodeViews;
 }
 
 /** A run, as its checks see it. */

@@ -2,7 +2,6 @@
 import {
   ContractError,
   formatMicros,
-  SKIP_CHECK,
   type Deadline,
   type Micros,
   type NodeId,
@@ -14,6 +13,7 @@ import type { NodeView } from '../node-view.ts';
 import { defineCheck, type Check, type CheckedRun, type Checker } from './check.ts';
 import { checkHarms, ignoreEvent } from './observers.ts';
 import type { Finding, Moment, Property, RunFacts } from './property.ts';
+import { TwoReadings } from './two-readings.ts';
 
 /** A history is rechecked each time it grows by this factor, which in total costs about as much as five full checks. */
 const EARLY_CHECK_GROWTH = 1.25;
@@ -73,26 +73,32 @@ function timeOf({ name, isChecked }: Property, run: RunFacts): Micros {
 function observe(property: Property, view: WorldView, report: Reporter, { cluster, facts }: CheckedRun): Observer {
   const { name, countedAs = name, expected = name, isChecked } = property;
   const { history } = view;
-  const groups = cluster.view(view, isChecked === 'always');
+  const readings = new TwoReadings(evaluate, warn);
+  const groups = cluster.view(view, isChecked === 'always' ? () => readings.onInterruptedRead() : undefined);
   const nodes = new Map<NodeId, NodeView>(
     Object.values(groups)
       .flat()
       .map((node) => [node.id, node]),
   );
-  let memory = new Map<unknown, unknown>();
   let count = 0;
 
-  function check(node: NodeId): void {
+  function evaluate(node: NodeId, memory: Moment['memory']): Finding | undefined {
     const moment = { node: nodes.get(node), history, memory, view };
-    let finding: Finding | undefined;
-    try {
-      if (property.applies?.(moment, facts) === false) return;
-      finding = property.check(groups, moment, facts);
-    } catch (error) {
-      if (error === SKIP_CHECK) return;
-      throw error;
-    }
+    if (property.applies?.(moment, facts) === false) return undefined;
+    const finding = property.check(groups, moment, facts);
     count += 1;
+    return finding;
+  }
+
+  function warn({ seen }: Finding): void {
+    if (!facts.isOn('checks/run', countedAs)) return;
+    const subject = `'${name}' is undecided, because it reads a node that a fault has stopped mid-handler`;
+    const advice = "That node's state may be half updated. To get a verdict, skip the nodes whose `isUp` is false";
+    report.warning({ rule: 'checks/run', subject, expected, seen: `${seen}. ${advice}` });
+  }
+
+  function check(node: NodeId): void {
+    const finding = readings.check(node);
     if (finding === undefined) return;
     if (finding.isUndecided === true) report.inconclusive(name, finding.seen);
     else report.violation(name, expected, finding.seen, nodesOf(finding), finding);
@@ -112,7 +118,7 @@ function observe(property: Property, view: WorldView, report: Reporter, { cluste
     // A user's model may need an operation's result to explain the others.
     const isAnyInProgress = history.endedCount < history.operations.length;
     if (isAnyInProgress || history.endedCount < nextEndedCount) return;
-    const moment = { node: undefined, history, memory, view };
+    const moment = { node: undefined, history, memory: readings.memories.strict, view };
     const finding = property.applies?.(moment, facts) === false ? undefined : property.check(groups, moment, facts);
     nextEndedCount = finding === undefined ? history.endedCount * EARLY_CHECK_GROWTH : Infinity;
     if (finding !== undefined && finding.isUndecided !== true) check(-1);
@@ -125,9 +131,9 @@ function observe(property: Property, view: WorldView, report: Reporter, { cluste
   return {
     ...(isChecked === 'always' ? { afterEvent: check } : untilTheEnd),
     countChecks: () => ({ [countedAs]: count }),
-    save: () => memory,
-    load(saved: typeof memory) {
-      memory = saved;
+    save: () => readings.memories,
+    load(saved: TwoReadings['memories']) {
+      readings.memories = saved;
     },
   };
 }
