@@ -59,6 +59,11 @@ describe('a workload', () => {
     ]);
   });
 
+  it('finds no dead connections after a power loss in the first boot', async () => {
+    const { verdict, remarks, affectedCalls } = await run(scenarios.withWorker);
+    expect([verdict, remarks, affectedCalls.length]).toEqual(['pass', [], 1]);
+  });
+
   it('delays listed faults that would start before it', async () => {
     const { plan, faultsFired } = await run(scenarios.earlyFaults);
     const { at } = plan.faults[0]!;
