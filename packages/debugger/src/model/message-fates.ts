@@ -11,6 +11,8 @@ export interface SentMessage {
   readonly arrivals: readonly number[];
   /** The `drop` trace line, if the message was lost. */
   readonly drop: TraceLine | undefined;
+  /** Whether a fault has held the message back. It may have arrived since. */
+  readonly isHeld: boolean;
 }
 
 interface Sent extends SentMessage {
@@ -19,6 +21,7 @@ interface Sent extends SentMessage {
 
   readonly arrivals: number[];
   drop: TraceLine | undefined;
+  isHeld: boolean;
   /** Number of sends minus number of arrivals. */
   arrivalsDue: number;
 }
@@ -52,6 +55,7 @@ export class MessageFates {
     for (const line of lines) {
       if (line.kind === 'send') this.#noteSend(line);
       if (line.kind === 'drop') this.#noteDrop(line);
+      if (line.kind === 'hold') this.#noteHold(line);
     }
   }
 
@@ -68,7 +72,15 @@ export class MessageFates {
     this.#sentCount += 1;
     const arrivalsDue = (link.sent.get(message)?.arrivalsDue ?? 0) + 1;
     const senderIndex = link.awaitingSync.get(message) ?? line.i;
-    const sent = { order: this.#sentCount, line, senderIndex, arrivals: [], drop: undefined, arrivalsDue };
+    const sent = {
+      order: this.#sentCount,
+      line,
+      senderIndex,
+      arrivals: [],
+      drop: undefined,
+      isHeld: false,
+      arrivalsDue,
+    };
     link.awaitingSync.delete(message);
     link.sent.set(message, sent);
     addToGroup(this.#sent, senderIndex, sent);
@@ -80,6 +92,11 @@ export class MessageFates {
     sent.drop = line;
     this.#losses.set(sent.line.i, (this.#losses.get(sent.line.i) ?? new Set()).add(sent));
     addToGroup(this.#ends, line.to!, { index: line.i, sent });
+  }
+
+  #noteHold(line: TraceLine): void {
+    const sent = this.#linkOf(line).sent.get(line.data as object);
+    if (sent !== undefined) sent.isHeld = true;
   }
 
   #noteArrival(header: TraceLine): void {

@@ -43,12 +43,17 @@ function describeStep(step: StepFact, trails: readonly Trail[], steps: Steps): r
   const sent = fates.sentBy(index).filter(({ line }) => line.from === node);
   const awaited = trails.flatMap(({ message }) => (message?.arrivals.length === 0 && message.drop ? message : []));
   const lost = [...steps.lossesOf(step), ...awaited];
-  const delivered = sent.filter((message) => !lost.includes(message));
+  const held = sent.filter(
+    ({ isHeld, arrivals, drop, line }) =>
+      isHeld && arrivals.length === 0 && !drop && !steps.model.nodes.isRoutine(line),
+  );
+  const delivered = sent.filter((message) => !lost.includes(message) && !held.includes(message));
   const list = (prefix: string, messages: readonly SentMessage[]): string[] => {
     const lines = messages.map(({ line }) => line);
     return lines.length === 0 ? [] : [`${prefix} ${listMessages(lines, (line) => texts.nameMessage(line))}`];
   };
-  const remarks = ending.mask([fates.describeArrival(index), ...list('lost in transit:', lost)].filter(Boolean));
+  const missing = [...list('lost in transit:', lost), ...list('held in transit:', held)];
+  const remarks = ending.mask([fates.describeArrival(index), ...missing].filter(Boolean));
   const [first, ...rest] = sentences.filter(({ isPlain }) => isPlain !== true);
   if (first !== undefined) {
     // Don't list sent messages if a narrator chose what to mention, or if an operation already implies its request.

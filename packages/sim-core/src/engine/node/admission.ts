@@ -85,7 +85,7 @@ export class Admission {
     if (fault === undefined) return false;
     node.late.hold(this.#poppedEvent(), fault, nowMicros - node.bootMicros);
     this.#world.results.tally.sometimes('effect/late-delivery');
-    network.trace?.add('hold', source, node.id, payload as Typed);
+    network.trace?.add('hold', source, node.id, payload as Typed, payload as Typed);
     return true;
   }
 
