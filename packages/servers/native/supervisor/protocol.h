@@ -171,7 +171,7 @@ enum record_kind {
   RECORD_FILE_CALL,
   /* Thread `value` has finished a call with HOLDS_AFTER. Input is queued, but nothing runs until REQUEST_CONTINUE. */
   RECORD_CALL_ENDED,
-  /* REQUEST_FLIP_BIT has found data to corrupt. */
+  /* REQUEST_FLIP_BIT has corrupted the byte at offset `value`. The payload is the file's name. */
   RECORD_FLIPPED,
   /* The send buffer of connection `value` is filling up. Not sent again until REQUEST_ACKNOWLEDGE. */
   RECORD_FILLING,

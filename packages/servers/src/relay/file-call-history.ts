@@ -6,7 +6,7 @@ import type { ServerClock } from '../supervised/supervisor-messages.ts';
 const MAX_CALLS = 8;
 
 export function isSync({ syscall }: PastFileCall): boolean {
-  return syscall === 'fsync' || syscall === 'fdatasync' || syscall === 'msync';
+  return ['fsync', 'fdatasync', 'msync', 'syncfs'].includes(syscall);
 }
 
 export class FileCallHistory {

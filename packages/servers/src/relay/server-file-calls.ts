@@ -57,8 +57,11 @@ export class ServerFileCalls {
 
   #decide({ thread, ...call }: NonNullable<ServerReply['fileCall']>): CallDecision | undefined {
     const isRead = call.syscall === 'read';
-    // A `call-fault` has one name for all syncs, as in a Node.js process.
-    const fate = isRead ? {} : this.#host.beginFileCall(isSync(call) ? { ...call, syscall: 'fsync' } : call);
+    // sync(2) has no way to report an error. A `call-fault` has one name for all other syncs, as in a Node.js process.
+    const fate =
+      isRead || call.syscall === 'syncfs'
+        ? {}
+        : this.#host.beginFileCall(isSync(call) ? { ...call, syscall: 'fsync' } : call);
     const error = fate.error ?? this.#drawDiskError(call);
     if (isRead && error === undefined) return undefined;
     const past = toPastCall(call, error);

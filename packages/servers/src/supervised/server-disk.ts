@@ -34,9 +34,7 @@ function filesBehind(exchange: Exchange): Omit<ExternalFiles, keyof FileInspecti
     losePower: (fates) => void exchange({ operation: 'lose-power', bytes: encodeFates(fates), ...NO_CLOCK }),
     flipBit(prefix, seed, label) {
       const bytes = Buffer.from(`${label}\0${prefix}`).toString('latin1');
-      return (
-        exchange({ operation: 'flip-bit', argument: seed, bytes, isDeferred: true, ...NO_CLOCK }).hasFlipped === true
-      );
+      return exchange({ operation: 'flip-bit', argument: seed, bytes, isDeferred: true, ...NO_CLOCK }).flipped;
     },
     repair: (label) => void exchange({ operation: 'repair', bytes: label, isDeferred: true, ...NO_CLOCK }),
     wipe: () => void exchange({ operation: 'kill', restoresImage: true, ...NO_CLOCK }),

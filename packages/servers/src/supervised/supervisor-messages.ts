@@ -175,8 +175,8 @@ export interface ServerReply {
   fileCall?: (ServerFileCall & { readonly thread: number }) | undefined;
   /** The thread that has just finished a call with `holdsAfter`. The server is held until a `continue` request. */
   heldThread?: number;
-  /** Set if a `flip-bit` request found data to corrupt. */
-  hasFlipped?: true;
+  /** The byte that a `flip-bit` request has corrupted, if it found any data. */
+  flipped?: { readonly name: string; readonly offset: number };
 }
 
 /** One event that the supervisor reports, such as data sent or a port opened. A reply is a series of these. */
@@ -285,7 +285,7 @@ export function addRecord(reply: ServerReply, { kind, value, bytes }: Supervisor
   else if (kind === 'unsynced') (reply.unsynced ??= []).push(decodeChange(bytes, value));
   else if (kind === 'file-call') reply.fileCall = { thread: value, ...decodeFileCall(bytes) };
   else if (kind === 'call-ended') reply.heldThread = value;
-  else if (kind === 'flipped') reply.hasFlipped = true;
+  else if (kind === 'flipped') reply.flipped = { name: splitFields(bytes)[0]!, offset: value };
   else if (kind === 'exited') reply.exit = { code: exitCodeOf(value), log: readLog() };
 }
 

@@ -20,7 +20,7 @@ const CLIENT = `
 
 beforeEach(needPython);
 
-async function linesAboutFiles(mistake: string, faults: Fault[]): Promise<string[]> {
+async function linesAboutFiles(mistake: string, faults: Fault[], about = 'file operations'): Promise<string[]> {
   const client = path.join(writeFiles({ 'client.mjs': CLIENT }), 'client.mjs');
   const nodes = {
     store: linuxServer({ ...pythonProgram(new URL('rotating-log.py', import.meta.url), mistake), port: 7000 }),
@@ -30,7 +30,7 @@ async function linesAboutFiles(mistake: string, faults: Fault[]): Promise<string
   const failure = failureOf(scenario, await callFromEventLoop(() => runSeed(scenario, '1')))!;
   expect(failure.violation.seen).toContain('id17 is lost');
   const { story } = await callFromEventLoop(() => withStory(scenario, failure));
-  return story!.lines.map(({ text }) => text).filter((text) => text.includes('file operations'));
+  return story!.lines.map(({ text }) => text).filter((text) => text.includes(about));
 }
 
 const KILL: Fault = { kind: 'kill', nodes: [0], at: 2 * SECOND, until: 3 * SECOND };
@@ -50,6 +50,17 @@ it.each([
 
 it('marks a sync that has not finished when the client gets its reply', async () => {
   expect(await linesAboutFiles('syncs-late', [KILL])).toEqual([expect.stringMatching(/fsync log \(unfinished\)$/)]);
+});
+
+it('lists a sync of the whole disk', async () => {
+  expect(await linesAboutFiles('syncs-all', [KILL])).toEqual([expect.stringMatching(/syncfs \/data$/)]);
+});
+
+it('says which byte has rotted', async () => {
+  const rot: Fault = { kind: 'bit-rot', node: 0, filePrefix: 'log', at: KILL.at - 1 };
+  expect(await linesAboutFiles('none', [rot, KILL], 'damaged at')).toEqual([
+    expect.stringMatching(/^store: log is damaged at offset \d$/),
+  ]);
 });
 
 it('leaves the files out if the program never restarts', async () => {

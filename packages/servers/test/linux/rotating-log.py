@@ -1,4 +1,4 @@
-"""An HTTP store that loses every value when it compacts its log. Its argument says how, or that it syncs late."""
+"""An HTTP store that loses every value when it compacts its log. Its argument says how, or how it syncs."""
 import os
 import socket
 import sys
@@ -29,7 +29,9 @@ while True:
         log = os.open('log', os.O_WRONLY | os.O_CREAT)
         os.write(log, path)
         os.write(log, b'\n')
-        if mistake != 'syncs-late':
+        if mistake == 'syncs-all':
+            os.sync()
+        elif mistake != 'syncs-late':
             os.fsync(log)
     elif path == b'/compact':
         compact()

@@ -3,6 +3,7 @@
  * underneath. Damage lasts until the data is rewritten or the fault that caused it ends.
  */
 import type { RandomStream } from '../random/stream.ts';
+import type { DamagedData } from '../trace/facts.ts';
 import { SECTOR_BYTES } from './damage.ts';
 import type { MisdirectedWrites } from './disk-conditions.ts';
 import { otherSector } from './disk-gate.ts';
@@ -50,38 +51,47 @@ function pickData(
   return all.length === 0 ? {} : all[stream.int(0, all.length - 1)]!;
 }
 
-function pickRecord(log: SimLog, { hitsEnd }: Places, stream: RandomStream): number {
-  return hitsEnd === true ? log.durableLastIndex : stream.int(log.durableFirstIndex, log.durableLastIndex);
+/** Damages the cell, or a record of the log. Returns undefined if there is neither. */
+function damageValue(
+  { cell, log }: ReturnType<typeof pickData>,
+  { hitsEnd }: Places,
+  damage: { readonly label: string; readonly code: 'EIO' | 'ECORRUPT' },
+  stream: RandomStream,
+): DamagedData | undefined {
+  cell?.damage({ ...damage, value: undefined });
+  if (log === undefined) return cell && { name: cell.name };
+  const index = hitsEnd === true ? log.durableLastIndex : stream.int(log.durableFirstIndex, log.durableLastIndex);
+  log.damage({ ...damage, index });
+  return { name: log.name, index };
 }
 
-/** Makes a random log record, stored value or file sector unreadable. Returns false if nothing matches `places`. */
-export function loseSector(disk: SimDisk, places: Places, label: string, stream: RandomStream): boolean {
-  const { cell, log, file } = pickData(disk, places, stream);
-  cell?.damage({ label, value: undefined, code: 'EIO' });
-  log?.damage({ label, index: pickRecord(log, places, stream), code: 'EIO' });
-  if (file !== undefined) {
-    const offset = stream.int(0, Math.ceil(file.durableLength / SECTOR_BYTES) - 1) * SECTOR_BYTES;
-    file.damage({ label, offset, length: Math.min(SECTOR_BYTES, file.durableLength - offset), bytes: null });
-  }
-  return (cell ?? log ?? file) !== undefined;
+/** Makes a random log record, stored value or file sector unreadable. Returns undefined if nothing matches `places`. */
+export function loseSector(
+  disk: SimDisk,
+  places: Places,
+  label: string,
+  stream: RandomStream,
+): DamagedData | undefined {
+  const { file, ...value } = pickData(disk, places, stream);
+  if (file === undefined) return damageValue(value, places, { label, code: 'EIO' }, stream);
+  const offset = stream.int(0, Math.ceil(file.durableLength / SECTOR_BYTES) - 1) * SECTOR_BYTES;
+  file.damage({ label, offset, length: Math.min(SECTOR_BYTES, file.durableLength - offset), bytes: null });
+  return { name: file.name, offset };
 }
 
-/** Corrupts a random log record, stored value or file byte. Returns false if nothing matches `places`. */
-export function flipBit(disk: SimDisk, places: Places, label: string, stream: RandomStream): boolean {
+/** Corrupts a random log record, stored value or file byte. Returns undefined if nothing matches `places`. */
+export function flipBit(disk: SimDisk, places: Places, label: string, stream: RandomStream): DamagedData | undefined {
   if (disk.external !== null) {
     const { filePrefix } = withDefaults(places);
-    return filePrefix !== undefined && disk.external.files.flipBit(filePrefix, stream.next() >>> 0, label);
+    return filePrefix === undefined ? undefined : disk.external.files.flipBit(filePrefix, stream.next() >>> 0, label);
   }
-  const { cell, log, file } = pickData(disk, places, stream);
-  cell?.damage({ label, value: undefined, code: 'ECORRUPT' });
-  log?.damage({ label, index: pickRecord(log, places, stream), code: 'ECORRUPT' });
-  if (file !== undefined) {
-    const offset = stream.int(0, file.durableLength - 1);
-    const bytes = file.pristineDurable(offset, 1);
-    bytes[0] = bytes[0]! ^ (1 << stream.int(0, 7));
-    file.damage({ label, offset, length: 1, bytes });
-  }
-  return (cell ?? log ?? file) !== undefined;
+  const { file, ...value } = pickData(disk, places, stream);
+  if (file === undefined) return damageValue(value, places, { label, code: 'ECORRUPT' }, stream);
+  const offset = stream.int(0, file.durableLength - 1);
+  const bytes = file.pristineDurable(offset, 1);
+  bytes[0] = bytes[0]! ^ (1 << stream.int(0, 7));
+  file.damage({ label, offset, length: 1, bytes });
+  return { name: file.name, offset };
 }
 
 /** Makes the oldest write durable, possibly at the wrong location. Returns whether it was misdirected. */

@@ -4,7 +4,7 @@
  */
 import type { Survivors } from '../values/survivors.ts';
 import type { Micros } from '../values/time.ts';
-import type { PastFileCall, UnsyncedChange } from '../trace/facts.ts';
+import type { DamagedData, PastFileCall, UnsyncedChange } from '../trace/facts.ts';
 import { SECTOR_BYTES } from './damage.ts';
 import type { DiskConditions } from './disk-conditions.ts';
 import type { DiskGate } from './disk-gate.ts';
@@ -23,8 +23,8 @@ export interface ExternalFiles {
   listUnsynced(): readonly UnsyncedChange[];
   /** Keeps, drops or tears each unsynced change. */
   losePower(fates: readonly ChangeFate[]): void;
-  /** Flips a bit in a file whose name starts with `prefix`. Returns false if no such file has data. */
-  flipBit(prefix: string, seed: number, label: string): boolean;
+  /** Flips a bit in a file whose name starts with `prefix`. Returns undefined if no such file has data. */
+  flipBit(prefix: string, seed: number, label: string): DamagedData | undefined;
   /** Undoes the `flipBit` with this label, unless the byte has changed since. */
   repair(label: string): void;
   /** The program's recent file operations, if barksim sees them. */

@@ -103,6 +103,20 @@ export interface FileCallFact {
   readonly durationMicros: Micros;
 }
 
+/** A cell, a log record or a place in a file. */
+export interface DamagedData {
+  readonly name: string;
+  /** The record's index, for a log. */
+  readonly index?: number;
+  /** The first damaged byte, for a file. */
+  readonly offset?: number;
+}
+
+/** Structured trace data for what a `bit-rot` fault has damaged. */
+export interface DamageFact extends DamagedData {
+  readonly type: 'damage';
+}
+
 /** Identifies the replicated log entry that a violation is about. */
 export interface EntryFact {
   readonly type: 'entry';
@@ -117,7 +131,14 @@ export interface OperationFact {
   readonly id: number | string;
 }
 
-export type EngineFact = CallFaultFact | FileCallFact | LostWritesFact | OperationFact | PlacedNote | ProgramEndFact;
+export type EngineFact =
+  | CallFaultFact
+  | DamageFact
+  | FileCallFact
+  | LostWritesFact
+  | OperationFact
+  | PlacedNote
+  | ProgramEndFact;
 
 /** Appends the source location to a string if it is known, as in `saved (src/shop.ts:12)`. */
 export function textAt(text: string, place: SourcePlace | undefined): string {

@@ -62,6 +62,16 @@ export function describeFailedCalls(shown: readonly Fact[], { events }: Narratio
   });
 }
 
+/** For each `bit-rot` fault in the story, shows what it has damaged. */
+export function describeDamage(shown: readonly Fact[], { events }: Narration): OrderedLine[] {
+  return shown.filter(isFault).flatMap(({ at }) => {
+    const { lines = [] } = events.find(({ header }) => header.i === at.eventIndex) ?? {};
+    return lines
+      .filter((line) => factOf(line, 'damage') !== undefined)
+      .map(({ node, data }) => ({ at, node: node!, text: `${node}: ${String(data)}` }));
+  });
+}
+
 function listFileCalls(events: Narration['events'], node: string): TimedCall[] {
   return events.flatMap(({ header: { i: eventIndex, atMicros }, lines }) => {
     const at = { eventIndex, atMicros, order: eventIndex + END_OF_EVENT };

@@ -77,7 +77,8 @@ void flip_bit(const char *label, const char *prefix, uint32_t seed) {
   flip->offset = mix_bits(choice.score) % (find_last_data(choice.real) + 1);
   require(pread(flip->fd, &flip->original, 1, flip->offset) == 1, "flip a bit");
   flip->flipped = flip->original ^ 1 << choice.score % 8;
-  if (replace_byte(flip, flip->flipped)) reply(RECORD_FLIPPED, 0);
+  const char *name = data_name(choice.real);
+  if (replace_byte(flip, flip->flipped)) reply_with(RECORD_FLIPPED, flip->offset, name, strlen(name));
 }
 
 void repair_flip(const char *label) {

@@ -74,7 +74,7 @@ long on_fsync(int fd) { return sync_descriptor(fd, FULL_SYNC); }
 
 long on_fdatasync(int fd) { return sync_descriptor(fd, DATA_SYNC); }
 
-long on_sync(void) { return await_sync(NULL, FULL_SYNC); }
+long on_sync(void) { return report_sync_of_all() == HOLD ? HOLD : await_sync(NULL, FULL_SYNC); }
 
 /* Falls back to syncing everything if the range spans several mappings or the mapped path no longer exists. */
 long on_msync(address_t address, size_t length, int flags) {

@@ -33,6 +33,13 @@ static long report_open_file(const char *name, int fd, const char *numbers) {
 
 long report_sync(int fd) { return report_open_file(name_of_call(current->call.number), fd, ""); }
 
+long report_sync_of_all(void) {
+  if (!must_report()) return 0;
+  char data[PATH_MAX + 8];
+  snprintf(data, sizeof data, "%s/data", real_directory);
+  return report("syncfs", data, NULL, "");
+}
+
 long report_read(int fd) { return file_reports & REPORT_READS ? report_open_file("read", fd, "") : 0; }
 
 static const char *format_length(off_t length) {

@@ -17,6 +17,7 @@ long report_path_call(const char *name, const struct path *path, const struct pa
 long report_truncate(const struct path *path, off_t length);
 long report_ftruncate(int fd, off_t length);
 long report_sync(int fd);
+long report_sync_of_all(void);
 long report_read(int fd);
 long report_write(int fd, off_t offset, size_t length);
 

@@ -1,5 +1,6 @@
 /** Disk faults that lose or damage data that the program believes is durable. */
 import { flipBit, loseSector, type Places } from '../../disk/damage-at-rest.ts';
+import type { DamagedData } from '../../trace/facts.ts';
 import { losePower } from '../../engine/node/node-life.ts';
 import { NODES_FIELD, type FaultField, type FaultWindow, type Target } from '../../values/fault-data.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
@@ -72,14 +73,22 @@ const bitRot: FaultDefinition<BitRotFault> = {
     const damage = fault.failsReads === true ? loseSector : flipBit;
     for (const { disk, name } of nodes) {
       const stream = world.streams.stream(`fault/bit-rot/${name}/${fault.at}`);
-      const isHit = damage(disk, fault, world.faults.labelOf(fault), stream);
-      world.results.tally.sometimes(isHit ? 'effect/bit-rot' : 'fault/bit-rot-found-nothing');
+      const damaged = damage(disk, fault, world.faults.labelOf(fault), stream);
+      world.results.tally.sometimes(damaged ? 'effect/bit-rot' : 'fault/bit-rot-found-nothing');
+      if (damaged === undefined) continue;
+      const fact = { type: 'damage', ...damaged } as const;
+      world.tracer?.within('note', { node: name, type: 'detail', data: describeDamage(damaged), fact });
     }
   },
   end(fault, nodes, world) {
     for (const { disk } of nodes) disk.repair(world.faults.labelOf(fault));
   },
 };
+
+function describeDamage({ name, index, offset }: DamagedData): string {
+  if (index !== undefined) return `record ${index} of ${name} is damaged`;
+  return `${name} is damaged${offset === undefined ? '' : ` at offset ${offset}`}`;
+}
 
 /**
  * Snapshots the disk at `at` and restores it at `until`, as when a virtual machine is rolled back. The nodes should be
