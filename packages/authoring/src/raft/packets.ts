@@ -10,6 +10,7 @@ export interface Sent {
   readonly type: string;
   readonly bytes?: string;
   readonly connection?: number;
+  readonly attempt?: number;
   readonly to?: 'client' | 'server';
   readonly sequence?: number;
 }
@@ -69,7 +70,7 @@ export class PacketReader {
   #readSegment(from: number, to: number, sent: Sent): Payload[] {
     if (sent.type !== 'data' && sent.type !== 'fin') return [];
     const side = sent.to === 'server' ? 'client' : 'server';
-    const key = `${side === 'client' ? from : to} ${sent.connection}`;
+    const key = `${side === 'client' ? from : to} ${sent.connection} ${sent.attempt}`;
     if (!this.#connections.has(key))
       this.#connections.set(key, { reader: new PayloadReader(this.#createSplitter), next: { client: 0, server: 0 } });
     const { reader, next } = this.#connections.get(key)!;

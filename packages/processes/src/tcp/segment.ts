@@ -15,6 +15,12 @@ interface SegmentOf<Type extends (typeof SEGMENT_TYPES)[number]> extends Typed {
   /** The connection's id, chosen at random by the client. */
   readonly connection: number;
   readonly to: Side;
+  /**
+   * Which of the client's `syn` segments has opened the connection, counting from 0. Absent if 0. A server that has
+   * forgotten a connection accepts a retransmitted `syn` as a new one, and this keeps the two apart, as the server's
+   * initial sequence number does in real TCP (RFC 9293, section 3.4.1).
+   */
+  readonly attempt?: number;
 }
 
 /** A port number or a Unix socket path. Only processes on the same machine can connect to a Unix socket. */
@@ -48,14 +54,20 @@ export interface Data extends SegmentOf<'data' | 'fin'> {
 
 export type Segment = Syn | Reset | Ack | Data;
 
+export type Address = Pick<Segment, 'connection' | 'to' | 'attempt'>;
+
 /**
  * Returns the reset to send for a segment on an unknown connection, if any. A plain acknowledgement gets none, because
  * a real kernel remembers a closed connection for a while. After a reboot, that amounts to a lost reset.
  */
 export function replyWithoutConnection(segment: Segment): Reset | undefined {
-  const { type, connection, to } = segment;
+  const { type } = segment;
   if (type === 'rst' || (segment.type === 'ack' && segment.isProbe !== true)) return undefined;
-  return { type: 'rst', connection, to: otherSide(to), isRefused: type === 'syn' };
+  return { type: 'rst', ...replyAddressOf(segment), isRefused: type === 'syn' };
+}
+
+export function replyAddressOf({ connection, to, attempt }: Segment): Address {
+  return { connection, to: otherSide(to), ...(attempt !== undefined && { attempt }) };
 }
 
 /** The typical payload size of a TCP segment on Ethernet. */

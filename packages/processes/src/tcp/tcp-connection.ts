@@ -20,7 +20,16 @@
 import { MILLISECOND, SECOND, STREAM_PIECES, type Micros, type NodeId, type TimerId } from '@barksim/sim-core';
 import { KeepAlive, type KeepAliveSettings } from './keep-alive.ts';
 import { Middlebox } from './middlebox.ts';
-import { otherSide, USUAL_SEGMENT_BYTES, type Data, type Port, type Segment, type Side } from './segment.ts';
+import {
+  otherSide,
+  replyWithoutConnection,
+  USUAL_SEGMENT_BYTES,
+  type Address,
+  type Data,
+  type Port,
+  type Segment,
+  type Side,
+} from './segment.ts';
 import type { ConnectionTimer, TcpStack, TcpTimer } from './tcp-stack.ts';
 
 /** Maximum segment size for loopback connections. */
@@ -121,6 +130,8 @@ export class TcpConnection {
   readonly #timers = new Map<ConnectionTimer, TimerId>();
   readonly #keepAlive = new KeepAlive();
   #connectRetries = 0;
+  /** See `Segment.attempt`. A client only learns it from the server's first segment. */
+  #attempt: number | undefined = undefined;
   /** Whether the connection's process has ended. */
   #isOrphan = false;
 
@@ -174,11 +185,13 @@ export class TcpConnection {
   startConnecting(): void {
     const { localPort, remotePort, isToLocalhost } = this.endpoints;
     const ports = { port: remotePort, clientPort: Number(localPort) };
-    this.#send({ type: 'syn', ...this.#address, ...ports, ...(isToLocalhost && { isToLocalhost }) });
+    const address = this.#addressOf(this.#connectRetries);
+    this.#send({ type: 'syn', ...address, ...ports, ...(isToLocalhost && { isToLocalhost }) });
     this.#startTimer('connect', SECOND * 2 ** this.#connectRetries);
   }
 
-  acceptConnection(): void {
+  acceptConnection(attempt = 0): void {
+    this.#attempt = attempt;
     this.#keepAlive.onSegment(this.#stack.nowMicros);
     this.isOpen = true;
     this.#send({ type: 'syn-ack', ...this.#address, ack: 0 });
@@ -342,6 +355,9 @@ export class TcpConnection {
 
   receive(segment: Segment): void {
     if (!this.#passesMiddlebox(segment, false)) return;
+    const { attempt = 0 } = segment;
+    this.#attempt ??= attempt;
+    if (attempt !== this.#attempt && segment.type !== 'syn') return this.#reject(segment);
     this.#keepAlive.onSegment(this.#stack.nowMicros);
     switch (segment.type) {
       case 'syn':
@@ -363,6 +379,14 @@ export class TcpConnection {
         this.#onAck(segment.ack, false);
         this.#onData(segment);
     }
+  }
+
+  /** Resets the sender's end of a connection that another `syn` has opened. */
+  #reject(segment: Segment): void {
+    const reset = replyWithoutConnection(segment);
+    if (reset !== undefined) this.#send(reset);
+    // The server sent data, but forgot the connection before its `syn-ack` got through.
+    if (!this.isOpen) this.#fail('ECONNRESET');
   }
 
   #onSynAck(): void {
@@ -632,8 +656,12 @@ export class TcpConnection {
     this.#giveUpWaiters();
   }
 
-  get #address(): { readonly connection: number; readonly to: Side } {
-    return { connection: this.endpoints.id, to: otherSide(this.endpoints.side) };
+  get #address(): Address {
+    return this.#addressOf(this.#attempt ?? 0);
+  }
+
+  #addressOf(attempt: number): Address {
+    return { connection: this.endpoints.id, to: otherSide(this.endpoints.side), ...(attempt > 0 && { attempt }) };
   }
 
   get #resetSegment(): Segment {

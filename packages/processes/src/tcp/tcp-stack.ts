@@ -8,7 +8,15 @@ import {
   type TimerId,
   type Typed,
 } from '@barksim/sim-core';
-import { otherSide, replyWithoutConnection, type Port, type Segment, type Side, type Syn } from './segment.ts';
+import {
+  otherSide,
+  replyAddressOf,
+  replyWithoutConnection,
+  type Port,
+  type Segment,
+  type Side,
+  type Syn,
+} from './segment.ts';
 import { TcpConnection, type ConnectionEvents, type Endpoints } from './tcp-connection.ts';
 
 /** The start of the ephemeral port range. The ports picked from it vary between runs. */
@@ -169,7 +177,7 @@ export class TcpStack {
 
   /** Returns the kernel's reply while the process is paused. It still accepts connections and answers keepalives. */
   replyDuringPause(from: NodeId, segment: Segment): Segment | undefined {
-    const address = { connection: segment.connection, to: otherSide(segment.to), ack: 0 };
+    const address = { ...replyAddressOf(segment), ack: 0 };
     if (segment.type === 'syn')
       return this.accepts(from, segment.port) ? { type: 'syn-ack', ...address } : replyWithoutConnection(segment);
     if (segment.type !== 'ack' || segment.isProbe !== true) return undefined;
@@ -185,7 +193,7 @@ export class TcpStack {
   #accept(peer: NodeId, syn: Syn): void {
     const { connection: id, port, clientPort, isToLocalhost = false } = syn;
     const connection = this.#open({ peer, id, side: 'server', localPort: port, remotePort: clientPort, isToLocalhost });
-    connection.acceptConnection();
+    connection.acceptConnection(syn.attempt);
     if (peer !== this.owner.nodeId && this.owner.probe.newConnections() === 'closed') connection.close();
     else this.owner.enter(() => this.#listeners.get(port)!.accept(connection));
   }

@@ -6,6 +6,7 @@ import {
   runSeed,
   SECOND,
   type Fault,
+  type Intervention,
   type Micros,
   type RunOptions,
   type RunReport,
@@ -24,6 +25,7 @@ export interface ProgramRun {
 
 interface Options extends TestProcessOptions, RunOptions {
   readonly faults?: readonly Fault[];
+  readonly interventions?: readonly Intervention[];
   /** Default: `1`. */
   readonly seed?: string;
   /** Default: ten virtual seconds. */
@@ -62,6 +64,7 @@ export function writeFiles(files: Readonly<Record<string, string | Uint8Array>>)
 export function scenarioOf(programs: Programs, options: Options = {}): Scenario {
   const {
     faults = [],
+    interventions,
     files = {},
     groups: otherGroups,
     durationMicros = 10 * SECOND,
@@ -88,7 +91,7 @@ export function scenarioOf(programs: Programs, options: Options = {}): Scenario 
     durationMicros,
     bugs: [],
     expectedCoverage: [],
-    draw: () => ({ settings: null, faults }),
+    draw: () => ({ settings: null, faults, ...(interventions && { interventions }) }),
     build: () => ({
       nodes,
       network: { defaults: QUIET_LINK },
