@@ -30,7 +30,7 @@ export interface ExploreOptions<Name extends string, Views> extends Partial<Expl
  */
 export function checkExplorable(
   { explore }: ScenarioOptions<any, any>,
-  { draw, atMost }: FaultOptions,
+  { draw, atMost, kinds }: FaultOptions,
   { checkers }: CheckList,
   { nodeKinds }: Cluster,
 ): string[] {
@@ -45,6 +45,7 @@ export function checkExplorable(
     ...(checkers.some(({ phase }) => phase !== undefined) ? ['liveness()'] : []),
     ...(draw === undefined ? [] : ['`faults.draw`']),
     ...((atMost?.lost ?? 0) > 0 ? ['`faults.atMost.lost`'] : []),
+    ...(Array.isArray(kinds) && kinds.includes('lost-member') ? ['`lost-member`'] : []),
   ];
   if (ignored.length > 0 && explore === undefined)
     refuse(`the search ignores ${ignored.join(', ')}; add \`explore: {}\` to accept that`);

@@ -136,13 +136,8 @@ describe('the default faults reach file operations', () => {
   });
 
   it('that only the first boot makes, if the scenario has its own budget', () => {
-    const budget: FaultBudget = { limits: [], allows: (view) => view.isUp(0) || view.isUp(1) };
+    const budget: FaultBudget = { limits: [], allows: (view) => view.isUp(0) && !view.stateOf(1).isBroken };
     expect(findBreakingFaults(installer, { budget })).toContainEqual(expect.objectContaining({ fromBoot: true }));
-  });
-
-  it('and say what to do if the budget reads a node that has not booted', () => {
-    const budget: FaultBudget = { limits: [], allows: (view) => !view.stateOf(0).isBroken };
-    expect(() => findBreakingFaults(installer, { budget })).toThrow('check `view.isUp(node)` first');
   });
 
   it('that only a timeout leads to', () => {
@@ -174,36 +169,30 @@ describe.each(['fail', 'kill'] as const)('if the call fault `%s` leaves a state 
     { kind: 'call-fault', nodes: [0], action, durationMicros: SECOND, at: 0, until: 3 * SECOND },
   ];
 
-  function outcomeOf(condition: Parameters<typeof always>[1]): string {
+  function verdictOf(condition: Parameters<typeof always>[1]): string {
     const checks = [always('the condition', condition)];
-    const { verdict, remarks } = runSeed(defineScenario({ name: 'bank', nodes: { bank, clock }, faults, checks }), '1');
-    return remarks[0]?.kind ?? verdict;
+    return runSeed(defineScenario({ name: 'bank', nodes: { bank, clock }, faults, checks }), '1').verdict;
   }
 
-  it('only warns about a condition that fails on it', () => {
-    expect(outcomeOf(({ bank }: any) => bank.state.from + bank.state.to === 1)).toBe('warning');
+  it('gives no verdict if it fails on that state', () => {
+    expect(verdictOf(({ bank }: any) => bank.state.from + bank.state.to === 1)).toBe('inconclusive');
   });
 
-  it('is silent about a condition that holds on it, or skips the node', () => {
-    expect(outcomeOf(({ bank }: any) => bank.state.from >= 0)).toBe('pass');
-    expect(outcomeOf(({ bank }: any) => !bank.isUp || bank.state.from + bank.state.to === 1)).toBe('pass');
+  it('passes if it holds on that state, or skips the node', () => {
+    expect(verdictOf(({ bank }: any) => bank.state.from >= 0)).toBe('pass');
+    expect(verdictOf(({ bank }: any) => !bank.isUp || bank.state.from + bank.state.to === 1)).toBe('pass');
   });
 
-  it("doesn't blame a condition for what it couldn't remember in that time", () => {
-    const ticksOneByOne: Parameters<typeof always>[1] = ({ bank, clock }: any, { memory }) => {
-      if (bank.state.from < 0) return false;
-      const last = memory.get('ticks') ?? 0;
-      memory.set('ticks', clock.state.ticks);
-      return clock.state.ticks <= last + 1;
+  it('gives no verdict if it fails later on what it remembers from that state', () => {
+    const keepsTotal: Parameters<typeof always>[1] = ({ bank }: any, { memory }) => {
+      const total = bank.state.from + bank.state.to;
+      memory.set('least', Math.min(total, memory.get('least') ?? total));
+      return total === memory.get('least');
     };
-    expect(outcomeOf(ticksOneByOne)).toBe('warning');
+    expect(verdictOf(keepsTotal)).toBe('inconclusive');
   });
 
   it('still fails once the node is back', () => {
-    const isEarly = ({ bank, clock }: any): boolean => bank.state.from >= 0 && clock.state.ticks < 20;
-    const checks = [always('the condition', isEarly)];
-    expect(runSeed(defineScenario({ name: 'bank', nodes: { bank, clock }, faults, checks }), '1').verdict).toBe(
-      'violation',
-    );
+    expect(verdictOf(({ bank, clock }: any) => bank.state.from >= 0 && clock.state.ticks < 20)).toBe('violation');
   });
 });

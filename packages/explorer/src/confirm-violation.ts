@@ -1,6 +1,7 @@
 /** Reproduces a counterexample from the search as an ordinary run, by pinning each message and timer to a time. */
 import {
   MILLISECOND,
+  precedesBoot,
   runSeed,
   type Fault,
   type Intervention,
@@ -36,6 +37,8 @@ export function confirmViolation(
     ...(bug !== undefined && { bug }),
     ...(!violation.isStuck && { untilMicros: timeOf(violation.path.length) }),
   };
+  // An ordinary run can only disrupt one node's first boot.
+  if (options.plan.faults.filter(precedesBoot).length > 1) return undefined;
   for (let seed = 0; seed < (violation.isStuck ? MAX_STUCK_SEEDS : MAX_SEEDS); seed += 1) {
     const report = runSeed(scenario, String(seed), options);
     if (report.violations[0]?.property === violation.property) return report;

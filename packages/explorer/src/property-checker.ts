@@ -43,7 +43,6 @@ export class PropertyChecker {
       violation: (property, _expected, seen) => void (this.#finding ??= { property, seen }),
       sometimes() {},
       inconclusive() {},
-      warning() {},
     });
     this.#firstMemory = encode(this.#observer?.save());
     this.#deadlines = spec.deadlines ?? [];

@@ -39,7 +39,7 @@ export type { DelayShape } from './random/delay.ts';
 
 // Properties
 export type * from './properties/observer.ts';
-export { readAlways, readCheckResult, runCheck, SKIP_CHECK, type CheckResult } from './properties/check-result.ts';
+export { readAlways, readCheckResult, runCheck, type CheckResult } from './properties/check-result.ts';
 export * from './properties/findings.ts';
 export * from './properties/harm.ts';
 export * from './properties/rules.ts';

@@ -24,7 +24,7 @@ export { InvalidValueError, OutsideError, UnknownNameError } from './validation/
 export { StaleRecordingError, type ServerRecording } from './contract/server-recordings.ts';
 export { execute } from './run/run-seed.ts';
 export { OpenRun } from './run/open-run.ts';
-export { describeFileCall, joinWrites } from './trace/file-calls.ts';
+export { describeDamage, describeFileCall, joinWrites } from './trace/file-calls.ts';
 export { maskName, standsFor } from './trace/masked-names.ts';
 export { Secrets } from './trace/secrets.ts';
 export { DISK_OPTIONS } from './disk/sim-disk.ts';

@@ -13,10 +13,13 @@ import type { NodeView } from '../node-view.ts';
 import { defineCheck, type Check, type CheckedRun, type Checker } from './check.ts';
 import { checkHarms, ignoreEvent } from './observers.ts';
 import type { Finding, Moment, Property, RunFacts } from './property.ts';
-import { TwoReadings } from './two-readings.ts';
 
 /** A history is rechecked each time it grows by this factor, which in total costs about as much as five full checks. */
 const EARLY_CHECK_GROWTH = 1.25;
+
+const HALF_UPDATED =
+  'That proves nothing, because the condition has read the state of a node that a fault stopped mid-handler. ' +
+  'To get a verdict, skip the nodes whose `isUp` is false';
 
 export function checkOf(property: Property): Check {
   return defineCheck(() => checkerOf(property));
@@ -73,35 +76,39 @@ function timeOf({ name, isChecked }: Property, run: RunFacts): Micros {
 function observe(property: Property, view: WorldView, report: Reporter, { cluster, facts }: CheckedRun): Observer {
   const { name, countedAs = name, expected = name, isChecked } = property;
   const { history } = view;
-  const readings = new TwoReadings(evaluate, warn);
-  const groups = cluster.view(view, isChecked === 'always' ? () => readings.onInterruptedRead() : undefined);
+  /** Whether the current call, or its `memory`, may depend on a state that a fault has left half updated. */
+  let isInDoubt = false;
+  let hasGivenUp = false;
+  const groups = cluster.view(view, isChecked === 'always' ? () => (isInDoubt = true) : undefined);
   const nodes = new Map<NodeId, NodeView>(
     Object.values(groups)
       .flat()
       .map((node) => [node.id, node]),
   );
+  let memory = new Map<unknown, unknown>();
   let count = 0;
 
-  function evaluate(node: NodeId, memory: Moment['memory']): Finding | undefined {
-    const moment = { node: nodes.get(node), history, memory, view };
-    if (property.applies?.(moment, facts) === false) return undefined;
-    const finding = property.check(groups, moment, facts);
-    count += 1;
-    return finding;
-  }
-
-  function warn({ seen }: Finding): void {
-    if (!facts.isOn('checks/run', countedAs)) return;
-    const subject = `'${name}' is undecided, because it reads a node that a fault has stopped mid-handler`;
-    const advice = "That node's state may be half updated. To get a verdict, skip the nodes whose `isUp` is false";
-    report.warning({ rule: 'checks/run', subject, expected, seen: `${seen}. ${advice}` });
-  }
-
   function check(node: NodeId): void {
-    const finding = readings.check(node);
+    const moment = { node: nodes.get(node), history, memory, view };
+    isInDoubt &&= memory.size > 0;
+    let finding: Finding | undefined;
+    try {
+      if (property.applies?.(moment, facts) === false) return;
+      finding = property.check(groups, moment, facts);
+    } catch (error) {
+      if (!isInDoubt) throw error;
+      finding = { seen: String(error) };
+    }
+    count += 1;
     if (finding === undefined) return;
+    if (isInDoubt) return giveUp(finding);
     if (finding.isUndecided === true) report.inconclusive(name, finding.seen);
     else report.violation(name, expected, finding.seen, nodesOf(finding), finding);
+  }
+
+  function giveUp({ seen }: Finding): void {
+    if (!hasGivenUp) report.inconclusive(name, `${seen}. ${HALF_UPDATED}`);
+    hasGivenUp = true;
   }
 
   /** Returns the nodes involved in a failed check. Defaults to the nodes named in its message. */
@@ -118,7 +125,7 @@ function observe(property: Property, view: WorldView, report: Reporter, { cluste
     // A user's model may need an operation's result to explain the others.
     const isAnyInProgress = history.endedCount < history.operations.length;
     if (isAnyInProgress || history.endedCount < nextEndedCount) return;
-    const moment = { node: undefined, history, memory: readings.memories.strict, view };
+    const moment = { node: undefined, history, memory, view };
     const finding = property.applies?.(moment, facts) === false ? undefined : property.check(groups, moment, facts);
     nextEndedCount = finding === undefined ? history.endedCount * EARLY_CHECK_GROWTH : Infinity;
     if (finding !== undefined && finding.isUndecided !== true) check(-1);
@@ -131,9 +138,9 @@ function observe(property: Property, view: WorldView, report: Reporter, { cluste
   return {
     ...(isChecked === 'always' ? { afterEvent: check } : untilTheEnd),
     countChecks: () => ({ [countedAs]: count }),
-    save: () => readings.memories,
-    load(saved: TwoReadings['memories']) {
-      readings.memories = saved;
+    save: () => ({ memory, isInDoubt, hasGivenUp }),
+    load(saved: { memory: typeof memory; isInDoubt: boolean; hasGivenUp: boolean }) {
+      ({ memory, isInDoubt, hasGivenUp } = saved);
     },
   };
 }

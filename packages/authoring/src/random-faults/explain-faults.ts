@@ -39,7 +39,9 @@ export function describeUntried(
     add(isVetoed ? 'limited by `faults.atMost`' : explainUntried(kind, allowed, profiled), words);
   }
   const hasBrokenDisk = FAULT_DEFINITIONS.some(({ kind, damagesDurable }) => damagesDurable === true && wasTried(kind));
-  if (!hasBrokenDisk && (profiled?.profile.diskUsers.length ?? 0) > 0) add('opt-in', 'broken disks');
+  const usesDisks = (profiled?.profile.diskUsers.length ?? 0) > 0;
+  if (usesDisks && allowed.hasAtomicFirstBoot) add('excluded in `faults`', 'faults in a first boot');
+  if (usesDisks && !hasBrokenDisk) add('opt-in', 'broken disks');
   const parts = [...wordsByReason].map(([reason, words]) => `${words.join(', ')} (${reason})`);
   return parts.length === 0 ? undefined : parts.join('; ');
 }

@@ -70,7 +70,7 @@ export class ScriptedCluster {
     );
     this.observer = observe!(
       this.world as unknown as WorldView,
-      { violation: (property) => void this.violations.push(property), sometimes() {}, inconclusive() {}, warning() {} },
+      { violation: (property) => void this.violations.push(property), sometimes() {}, inconclusive() {} },
       {
         plan: {},
         cluster: {

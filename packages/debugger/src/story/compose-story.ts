@@ -24,7 +24,7 @@ import type { Steps } from './facts/steps.ts';
 import { carries, sends } from './facts/values.ts';
 import { describeAftermath } from './remarks/aftermath.ts';
 import { describeDiskRules } from './remarks/disk-rules.ts';
-import { describeDamage, describeFailedCalls, describeFileLife } from './remarks/file-life.ts';
+import { describeBitRot, describeFailedCalls, describeFileLife } from './remarks/file-life.ts';
 import { describeOmission, findFirstDifference, type Difference } from './remarks/first-difference.ts';
 import { describeLostConnections, findLastLosses, type Loss } from './remarks/lost-connections.ts';
 import { findOverlap } from './remarks/overlap.ts';
@@ -106,7 +106,7 @@ export function composeStory(run: FailedRun): ComposedStory {
   const written = writer.write(chain.facts, (step) => stepLines(step, chain.visits.get(step)?.trails ?? [], steps!));
   const ofFiles = steps ? describeFileLife([...chain.facts], facts, values, steps.narration) : [];
   const failedCalls = steps ? describeFailedCalls([...chain.facts], steps.narration) : [];
-  const damage = steps ? describeDamage([...chain.facts], steps.narration) : [];
+  const damage = steps ? describeBitRot([...chain.facts], steps.narration) : [];
   const lines = [...written, ...ofFiles, ...failedCalls, ...damage, ...missingCallLines(difference, facts)].sort(
     (a, b) => a.at.order - b.at.order,
   );

@@ -410,7 +410,6 @@ describe("a leader's replies", () => {
       violation: (property: string) => void violations.push(property),
       sometimes: () => undefined,
       inconclusive: () => undefined,
-      warning: () => undefined,
     };
     const reportExpired = (client: number, session: number) => {
       const sent = new SentMessages();

@@ -129,7 +129,6 @@ export class FakeCluster {
       violation: (property, _expected, seen) => void this.violations.push({ property, seen }),
       sometimes: () => undefined,
       inconclusive: (property) => void this.inconclusive.push(property),
-      warning() {},
     };
   }
 }

@@ -5,8 +5,12 @@ import type { ServerClock } from '../supervised/supervisor-messages.ts';
 
 const MAX_CALLS = 8;
 
-export function isSync({ syscall }: PastFileCall): boolean {
-  return ['fsync', 'fdatasync', 'msync', 'syncfs'].includes(syscall);
+export function isSync(call: PastFileCall): boolean {
+  return ['fsync', 'fdatasync', 'msync'].includes(call.syscall) || isSyncOfAll(call);
+}
+
+export function isSyncOfAll({ syscall }: PastFileCall): boolean {
+  return syscall === 'sync' || syscall === 'syncfs';
 }
 
 export class FileCallHistory {

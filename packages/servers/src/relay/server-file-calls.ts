@@ -5,7 +5,7 @@ import type { PastFileCall } from '@barksim/sim-core';
 import { describeFileCall, type ExternalDiskFaults } from '@barksim/sim-core/internal';
 import type { DeviceHost } from '@barksim/services/internal';
 import type { Exchange } from '../supervised/server-link.ts';
-import { isSync, type FileCallHistory } from './file-call-history.ts';
+import { isSync, isSyncOfAll, type FileCallHistory } from './file-call-history.ts';
 import {
   joinReplies,
   NO_CLOCK,
@@ -57,11 +57,9 @@ export class ServerFileCalls {
 
   #decide({ thread, ...call }: NonNullable<ServerReply['fileCall']>): CallDecision | undefined {
     const isRead = call.syscall === 'read';
-    // sync(2) has no way to report an error. A `call-fault` has one name for all other syncs, as in a Node.js process.
+    // A `call-fault` has one name for all syncs of a file, as in a Node.js process.
     const fate =
-      isRead || call.syscall === 'syncfs'
-        ? {}
-        : this.#host.beginFileCall(isSync(call) ? { ...call, syscall: 'fsync' } : call);
+      isRead || isSyncOfAll(call) ? {} : this.#host.beginFileCall(isSync(call) ? { ...call, syscall: 'fsync' } : call);
     const error = fate.error ?? this.#drawDiskError(call);
     if (isRead && error === undefined) return undefined;
     const past = toPastCall(call, error);

@@ -53,7 +53,7 @@ it('marks a sync that has not finished when the client gets its reply', async ()
 });
 
 it('lists a sync of the whole disk', async () => {
-  expect(await linesAboutFiles('syncs-all', [KILL])).toEqual([expect.stringMatching(/syncfs \/data$/)]);
+  expect(await linesAboutFiles('syncs-all', [KILL])).toEqual([expect.stringMatching(/, sync \/data$/)]);
 });
 
 it('says which byte has rotted', async () => {

@@ -57,6 +57,10 @@ const MISSING_AWAIT =
   'add `await`, and use `for … of` instead of every() or forEach() with an async function. ' +
   'If you race requests on purpose, abort the slower ones';
 
+const AFTER_BOOT_FAULT =
+  ". This run has a fault in a node's first boot. If your system may refuse a request just after a restart, " +
+  'retry that request in the setup';
+
 export class TestRun {
   readonly pendingFetches = new PendingFetches();
   readonly #guest: Guest;
@@ -167,52 +171,18 @@ export class TestRun {
     }
   }
 
-  /** Never returns if the setup fails, because the steps can't trust what it has left behind. */
+  /** Never returns if the setup fails. It isn't retried, because a second attempt could hide what the first has seen. */
   async #setUp(setup: () => unknown): Promise<void> {
-    let problem = await this.#trySetup(setup);
-    const followsFault = this.#options.startDelayMicros !== undefined && !hasRetryingSetup(this.#functions);
-    if (problem !== undefined && followsFault) {
-      const last = await this.#retrySetup(setup);
-      if (last === undefined) return this.#skipSteps(problem);
-      problem += `. It ran after a fault in a node's first boot, and its last retry failed too: ${last}`;
-    }
-    this.#guest.use(({ probe }) => probe.always(problem === undefined, 'setup', 'the setup succeeds', problem ?? ''));
-    if (problem !== undefined) await new Promise(() => {});
-  }
-
-  /** Runs the setup once. Returns the problem, or undefined if it succeeds. */
-  async #trySetup(setup: () => unknown): Promise<string | undefined> {
     let problem: string | undefined = 'it has not returned';
     const done = (async () => setup())().then(
       () => (problem = undefined),
       (error: unknown) => (problem = this.#describe(error)),
     );
     await waitAtMost(this.#guest, done, SETUP_LIMIT_MICROS);
-    return problem;
-  }
-
-  /** Repeats the setup for as long as the system may take to recover. Returns the last problem if it never succeeds. */
-  async #retrySetup(setup: () => unknown): Promise<string | undefined> {
-    const sinceMicros = this.#nowMicros;
-    const endMicros = this.#options.startDelayMicros! + this.#options.recoveryLimitMicros;
-    for (;;) {
-      await sleep(this.#guest, Math.min(pauseAfter(this.#nowMicros - sinceMicros), endMicros - this.#nowMicros));
-      const problem = await this.#trySetup(setup);
-      if (problem === undefined || this.#nowMicros >= endMicros) return problem;
-    }
-  }
-
-  /** Ends a run whose setup has only succeeded on a retry, which may have done part of its work twice. */
-  #skipSteps(problem: string): Promise<never> {
-    this.#guest.probe.report({
-      rule: 'steps/succeed',
-      subject: "the setup needed a retry after a fault in a node's first boot, so the steps were skipped",
-      expected: 'the setup succeeds at once',
-      seen: `${problem}. To test the steps after such a fault, make the setup retry its own requests`,
-      isWarning: true,
-    });
-    this.#update({ checkingSinceMicros: this.#nowMicros, problem: null });
-    return new Promise(() => {});
+    const mayFollowRestart = this.#options.startDelayMicros !== undefined && !hasRetryingSetup(this.#functions);
+    const seen = problem + (mayFollowRestart ? AFTER_BOOT_FAULT : '');
+    this.#guest.use(({ probe }) => probe.always(problem === undefined, 'setup', 'the setup succeeds', seen));
+    if (problem !== undefined) await new Promise(() => {});
   }
 
   async #runClient(client: number): Promise<void> {

@@ -45,18 +45,9 @@ describe('a workload', () => {
     }
   });
 
-  it('waits for a fault in the first boot, and fails if the setup then never succeeds', async () => {
+  it('waits for a fault in the first boot, and fails if the setup then fails', async () => {
     const { violations } = await run(scenarios.brokenAtBoot);
     expect(violations).toMatchObject([{ property: 'setup', atMicros: expect.toSatisfy((at) => at > 5 * SECOND) }]);
-  });
-
-  it('is skipped with a warning if the setup only fails for a while after that fault', async () => {
-    const { verdict, remarks, tested } = await run(scenarios.shakenAtBoot);
-    expect([verdict, remarks, tested.steps]).toEqual([
-      'pass',
-      [expect.objectContaining({ kind: 'warning' })],
-      undefined,
-    ]);
   });
 
   it('finds no dead connections after a power loss in the first boot', async () => {

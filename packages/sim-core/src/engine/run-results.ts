@@ -34,7 +34,6 @@ export class RunResults {
       inconclusive: (property, reason) => {
         if (findings.isChecked(property)) findings.giveUp(property, reason);
       },
-      warning: (finding) => findings.add({ ...finding, isWarning: true }, undefined, findings.markEvent()),
     };
   }
 

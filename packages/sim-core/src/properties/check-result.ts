@@ -12,9 +12,6 @@ type Locate = () => string | undefined;
 /** Error types that JavaScript itself throws, as opposed to assertion errors. */
 const LANGUAGE_ERRORS = [TypeError, RangeError, ReferenceError, SyntaxError];
 
-/** Thrown through a user's check to abandon that call without a verdict. */
-export const SKIP_CHECK = new Error('the check has read a state that a fault left half updated');
-
 /**
  * Runs a check and describes the violation, if any. An error thrown by the check counts as a violation. Set `isHarm` if
  * the check looks for user-visible harm, such as data loss. Errors such as TypeError are then rethrown as
@@ -25,7 +22,7 @@ export function runCheck(name: string, check: () => unknown, locate: Locate, isH
   try {
     result = check();
   } catch (error) {
-    if (error instanceof ContractError || error === SKIP_CHECK) throw error;
+    if (error instanceof ContractError) throw error;
     if (isHarm && LANGUAGE_ERRORS.some((type) => error instanceof type)) {
       const problem = `the check '${name}' crashed with ${describeThrown(error)}`;
       throw new UnreadableStateError(`${problem}. To report a violation, return false or fail an assertion`, undefined);

@@ -117,8 +117,6 @@ export interface Reporter {
   sometimes(name: string): void;
   /** Reports that a check gave up, for example because a search was too large. */
   inconclusive(property: string, reason: string): void;
-  /** Reports something that a correct program could also cause. It only fails a run with `failOnWarnings`. */
-  warning(finding: Omit<RuleFinding, 'isWarning'>): void;
 }
 
 /** Checks properties after every event. */

@@ -1,6 +1,6 @@
-/** Joins and describes a Linux program's file operations, for traces and reports. */
+/** Joins and describes a Linux program's file operations, and describes damage, for traces and reports. */
 import { counted, grouped } from '../values/counts.ts';
-import type { PastFileCall } from './facts.ts';
+import type { DamagedData, PastFileCall } from './facts.ts';
 
 /** Returns a single write for two successful writes in a row to the same file. Returns undefined for other calls. */
 export function joinWrites(first: PastFileCall | undefined, second: PastFileCall): PastFileCall | undefined {
@@ -22,4 +22,9 @@ function describeArguments({ path, dest, bytes, offset, length }: PastFileCall):
   if (length !== undefined) return `${path} to ${counted(length, 'byte')}`;
   if (bytes === undefined) return path;
   return `${counted(bytes, 'byte')} to ${path}${offset === undefined ? '' : ` at offset ${grouped(offset)}`}`;
+}
+
+export function describeDamage({ name, index, offset }: DamagedData): string {
+  if (index !== undefined) return `record ${index} of ${name} is damaged`;
+  return `${name} is damaged${offset === undefined ? '' : ` at offset ${offset}`}`;
 }

@@ -3,7 +3,7 @@
  * value, because it may be compressed or encoded, so this goes by time.
  */
 import type { Micros, PastFileCall } from '@barksim/sim-core';
-import { describeFileCall, joinWrites } from '@barksim/sim-core/internal';
+import { describeDamage, describeFileCall, joinWrites } from '@barksim/sim-core/internal';
 import type { Narration } from '../../model/narration.ts';
 import { factOf } from '../../model/trace-facts.ts';
 import { isWrite } from '../facts/accesses.ts';
@@ -63,12 +63,13 @@ export function describeFailedCalls(shown: readonly Fact[], { events }: Narratio
 }
 
 /** For each `bit-rot` fault in the story, shows what it has damaged. */
-export function describeDamage(shown: readonly Fact[], { events }: Narration): OrderedLine[] {
+export function describeBitRot(shown: readonly Fact[], { events }: Narration): OrderedLine[] {
   return shown.filter(isFault).flatMap(({ at }) => {
     const { lines = [] } = events.find(({ header }) => header.i === at.eventIndex) ?? {};
-    return lines
-      .filter((line) => factOf(line, 'damage') !== undefined)
-      .map(({ node, data }) => ({ at, node: node!, text: `${node}: ${String(data)}` }));
+    return lines.flatMap((line) => {
+      const damaged = factOf(line, 'damage');
+      return damaged === undefined ? [] : { at, node: line.node!, text: `${line.node}: ${describeDamage(damaged)}` };
+    });
   });
 }
 

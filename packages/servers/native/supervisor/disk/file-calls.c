@@ -37,7 +37,7 @@ long report_sync_of_all(void) {
   if (!must_report()) return 0;
   char data[PATH_MAX + 8];
   snprintf(data, sizeof data, "%s/data", real_directory);
-  return report("syncfs", data, NULL, "");
+  return report(name_of_call(current->call.number), data, NULL, "");
 }
 
 long report_read(int fd) { return file_reports & REPORT_READS ? report_open_file("read", fd, "") : 0; }

@@ -139,15 +139,7 @@ export class FaultController {
   #exceedsBudget(fault: AnyFault): boolean {
     if (this.#budget === undefined) return false;
     const effect = this.#effectOf(fault);
-    try {
-      return !isWithinBudget(this.#budget, this.#startedFaults(), { fault, effect }, this.#world.view);
-    } catch (error) {
-      if (!precedesBoot(fault)) throw error;
-      throw new ContractError(
-        `\`faults.budget\` threw ${String(error)} for a fault in a first boot, when that node has no state yet: ` +
-          'check `view.isUp(node)` first, or declare `faults: { atomicFirstBoot: true }`',
-      );
-    }
+    return !isWithinBudget(this.#budget, this.#startedFaults(), { fault, effect }, this.#world.view);
   }
 
   /** Whether the node's first boot waits for a fault with `fromBoot`. */

@@ -1,6 +1,6 @@
 /** Disk faults that lose or damage data that the program believes is durable. */
 import { flipBit, loseSector, type Places } from '../../disk/damage-at-rest.ts';
-import type { DamagedData } from '../../trace/facts.ts';
+import { describeDamage } from '../../trace/file-calls.ts';
 import { losePower } from '../../engine/node/node-life.ts';
 import { NODES_FIELD, type FaultField, type FaultWindow, type Target } from '../../values/fault-data.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
@@ -84,11 +84,6 @@ const bitRot: FaultDefinition<BitRotFault> = {
     for (const { disk } of nodes) disk.repair(world.faults.labelOf(fault));
   },
 };
-
-function describeDamage({ name, index, offset }: DamagedData): string {
-  if (index !== undefined) return `record ${index} of ${name} is damaged`;
-  return `${name} is damaged${offset === undefined ? '' : ` at offset ${offset}`}`;
-}
 
 /**
  * Snapshots the disk at `at` and restores it at `until`, as when a virtual machine is rolled back. The nodes should be
