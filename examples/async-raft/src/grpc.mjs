@@ -3,7 +3,13 @@ import grpc from '@grpc/grpc-js';
 
 const encode = (value) => Buffer.from(JSON.stringify(value));
 const decode = (bytes) => JSON.parse(bytes);
-const OPTIONS = { 'grpc.initial_reconnect_backoff_ms': 100, 'grpc.max_reconnect_backoff_ms': 200 };
+const OPTIONS = {
+  'grpc.initial_reconnect_backoff_ms': 100,
+  'grpc.max_reconnect_backoff_ms': 200,
+  // A deadline only ends its call. Without pings, a dead connection stays in use until TCP gives up after 15 minutes.
+  'grpc.keepalive_time_ms': 1000,
+  'grpc.keepalive_timeout_ms': 1000,
+};
 const clients = new Map();
 
 export function serve(handle) {
