@@ -20,9 +20,15 @@ interface WaitingCall {
 /** Returns the oldest pending call on each connection. */
 export function findWaitingCalls({ resources }: WatchedProcess): WaitingCall[] {
   return resources.list('socket').flatMap((socket) => {
-    const [call] = socket.calls!.open;
+    const call = findWaitingCall(socket);
     return call === undefined || socket.connection!.isClosed || socket.hasPeerEnded === true ? [] : { call, socket };
   });
+}
+
+function findWaitingCall({ calls, connection }: Resource): OpenCall | undefined {
+  const [call] = calls!.open;
+  // HTTP/2 has no half-close. A client that ends its side has abandoned all streams, without resetting each of them.
+  return call?.protocol.isMultiplexed === true && connection!.hasEnded ? undefined : call;
 }
 
 /** Describes a call, including its source location if it was the call that opened the connection. */
@@ -57,7 +63,7 @@ export function findStuckCalls(watched: WatchedProcess, { isLost }: Surroundings
 
 /** Reports a call that was still waiting when TCP timed out after 15 minutes. The end-of-run check would miss it. */
 export function reportGivenUp(watched: WatchedProcess, socket: Resource): void {
-  const [call] = socket.calls!.open;
+  const call = findWaitingCall(socket);
   const found = call && describeWait(watched, { call, socket }, 'The wait only ended because TCP timed out');
   if (found !== undefined) watched.report({ ...CALLS_END, ...found, seen: `${watched.hostName} ${found.seen}` });
 }

@@ -73,6 +73,18 @@ describe('process/calls-end', () => {
     expect(await verdictOf({ server, client }, { faults: crashOf(0) })).toContain('for its call GET server/');
   });
 
+  it('passes an HTTP/2 call whose session the client has given up, as gRPC does after a lost ping', async () => {
+    const server = `http2.createServer().on('stream', () => {}).listen(80);`;
+    const client = `const session = http2.connect('http://server').on('error', () => {});
+      session.request().on('error', () => {});
+      setInterval(() => {}, 60_000);
+      await sleep(3000);
+      session.close();
+      session.destroy();`;
+    const faults: Fault[] = [...crashOf(0), { kind: 'partition', groups: [[0], [1]], at: SECOND }];
+    expect(await verdictOf({ server, client }, { faults })).toBe('pass');
+  });
+
   it('passes one-way messages', async () => {
     const server = `net.createServer((socket) => socket.resume().write('hello')).listen(80);`;
     const client = `const socket = net.connect(80, 'server').resume(); await repeat(3, () => socket.write('log'));`;
