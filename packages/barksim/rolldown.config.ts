@@ -45,6 +45,19 @@ const TRACEABLE_IDS = { id: /\?traceable$/ };
 /** Matches the CLI and its workers. Most other programs run in a simulated process, which has no compile cache. */
 const RUNS_CAMPAIGNS = /[/\\](barksim|fuzzer)[/\\](src|dist)[/\\]/;
 
+/** Matches the CLI. V8's flags apply to the whole process, so they must not be set inside a user's test runner. */
+const COMMAND_LINE = /[/\\]barksim[/\\](src|dist)[/\\]main\./;
+
+/**
+ * Most commands end within seconds, and V8's optimizing compilers would spend up to a quarter of that processor time on
+ * code that doesn't stay hot. So we make them wait longer. Node.js 20 doesn't have these flags.
+ */
+const OPTIMIZE_LATER = [
+  'if (Number.parseInt(process.versions.v8) >= 12)',
+  "  for (const flag of ['--invocation-count-for-maglev=2000', '--invocation-count-for-turbofan=30000'])",
+  "    process.getBuiltinModule('node:v8').setFlagsFromString(flag);",
+];
+
 const traceablePrograms: Plugin = {
   name: 'traceable-programs',
   resolveId: { filter: TRACEABLE_IDS, handler: (id) => id },
@@ -56,6 +69,7 @@ const traceablePrograms: Plugin = {
         '#!/usr/bin/env node',
         'process.setSourceMapsEnabled(true);',
         ...(RUNS_CAMPAIGNS.test(id) ? ["process.getBuiltinModule('node:module').enableCompileCache?.();"] : []),
+        ...(COMMAND_LINE.test(id) ? OPTIMIZE_LATER : []),
         `const program = await import(${JSON.stringify(`./${path.basename(id, TRACEABLE)}`)});`,
         'export default program.default;',
       ].join('\n');
