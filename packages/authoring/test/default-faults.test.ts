@@ -68,6 +68,29 @@ describe('by default, a state machine', () => {
     expect([keepsUptime({}), keepsUptime({ faults: { except: ['crash', 'kill'] } })]).toEqual([true, false]);
   });
 
+  it('gets such messages on several servers, which restart one by one', () => {
+    const plans = drawPlans(scenarioOf()).filter((faults) => faults.some((fault) => 'keepsUptime' in fault));
+    expect(plans).not.toEqual([]);
+    for (const faults of plans) {
+      const kills = faults.filter((fault) => fault.kind === 'kill');
+      const restarted = kills.flatMap(({ nodes }) => (nodes.length === 1 ? nodes : []));
+      expect(new Set(restarted)).toEqual(new Set([0, 1, 2]));
+    }
+  });
+
+  it('gets one lasting partition at a time in a calm run', () => {
+    const calmRuns = drawPlans(scenarioOf({ duration: '10s' })).filter((_, seed) => seed % 6 === 5);
+    const series = calmRuns.map((faults) =>
+      faults.filter((fault) => fault.kind === 'one-way-partition' || fault.kind === 'partial-partition'),
+    );
+    expect(Math.max(...series.map(({ length }) => length))).toBe(4);
+    for (const partitions of series)
+      for (const [position, { at, until }] of partitions.entries()) {
+        expect(until! - at).toBeGreaterThanOrEqual(SECOND);
+        expect(until).toBeLessThanOrEqual(partitions[position + 1]?.at ?? Infinity);
+      }
+  });
+
   it('never reads a negative time', () => {
     const checks = [always('positive', ({ server }) => server.every(({ state }: any) => state.readingMicros >= 0))];
     const scenario = scenarioOf({ checks });

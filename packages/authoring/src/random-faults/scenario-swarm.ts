@@ -1,5 +1,5 @@
 /** Tailors the random faults to a scenario, based on its `faults` option and what its nodes did in a fault-free run. */
-import type { Fault, FaultKind, NodeId, RandomStreams } from '@barksim/sim-core';
+import type { Fault, FaultKind, Micros, NodeId, RandomStream, RandomStreams } from '@barksim/sim-core';
 import { fitClockFaults, sizeClockFaults } from './clock-limits.ts';
 import { findFrequency } from './default-faults.ts';
 import { drawSwarmFaults, type SwarmException } from './draw-swarm-faults.ts';
@@ -22,6 +22,8 @@ interface SwarmScenario {
 
 const ONLY_DATE_PPM = 330_000;
 const ONE_GROUP_PPM = 500_000;
+/** More partitions would leave too little of a calm run's fault period for each. */
+const MAX_CALM_PARTITIONS = 4;
 
 export function drawScenarioSwarm(
   streams: RandomStreams,
@@ -38,7 +40,7 @@ export function drawScenarioSwarm(
   }
   const { definitions } = allowed;
   const profiled = { ...scenario, targets: cluster };
-  const faults = drawSwarmFaults(streams, {
+  let faults = drawSwarmFaults(streams, {
     ...cluster,
     ...sizeClockFaults(allowed.clockLimits, cluster),
     // Few systems promise that an old version can read a newer one's data.
@@ -49,7 +51,24 @@ export function drawScenarioSwarm(
     definitions,
     exceptions: Object.fromEntries(definitions.map((each) => [each.kind, exceptionFor(each, profiled)])),
   });
+  if (scenario.isCalm && allowed.isDefault)
+    faults = spreadPartitions(streams.stream('faults/calm-partitions'), faults, cluster.endMicros);
   return fitClockFaults(streams.stream('faults/clock-limits'), faults, allowed.clockLimits, cluster);
+}
+
+/**
+ * Gives each one-way or partial partition its own share of the fault period, as Jepsen's nemesis does. These partitions
+ * do harm by leaving nodes partly connected for several timeouts, and overlapping ones often add up to a complete one.
+ */
+function spreadPartitions(random: RandomStream, faults: readonly Fault[], endMicros: Micros): Fault[] {
+  const isPartition = (fault: Fault) => fault.kind === 'one-way-partition' || fault.kind === 'partial-partition';
+  const partitions = faults.filter(isPartition).slice(0, MAX_CALM_PARTITIONS);
+  const spread = partitions.map(({ healSpreadMicros: _healSpreadMicros, ...partition }, position) => {
+    const shareMicros = Math.floor(endMicros / partitions.length);
+    const healedMicros = random.int(0, Math.floor(shareMicros / 3));
+    return { ...partition, at: position * shareMicros + healedMicros, until: (position + 1) * shareMicros };
+  });
+  return [...faults.filter((fault) => !isPartition(fault)), ...spread].sort((left, right) => left.at - right.at);
 }
 
 /**

@@ -177,19 +177,21 @@ const LINKS: Generators = {
   },
 };
 
+/** Often only one server sends requests, so a run tries several. Boots are slow, so it doesn't try a whole cluster. */
+const MAX_STALE_RECEIVERS = 3;
+
 /**
- * Restarts a server, and delivers some of its old messages at the same uptime as before. A program tends to repeat
+ * Restarts servers, and delivers some of their old messages at the same uptime as before. A program tends to repeat
  * itself after a boot, so that's when it reuses an id and may accept a stale reply (Birrell and Nelson, TOCS 1984).
  */
-function drawStaleReplies(drawing: FaultDrawing): Fault[] {
-  const { random, cluster } = drawing;
-  const nodes = [drawServerId(drawing)];
-  // The second boot must last as long as the first.
-  const at = random.int(1, Math.floor(cluster.endMicros / 2));
-  return [
-    { kind: 'late-delivery', nodes, ppm: 200_000, keepsUptime: true, at: 0, until: cluster.endMicros },
-    { kind: 'kill', nodes, at, until: at + 1 },
-  ];
+function drawStaleReplies({ random, cluster }: FaultDrawing): Fault[] {
+  const nodes = shuffled(random, cluster.servers).slice(0, MAX_STALE_RECEIVERS);
+  const kills = nodes.map((node): Fault => {
+    // The second boot must last as long as the first.
+    const at = random.int(1, Math.floor(cluster.endMicros / 2));
+    return { kind: 'kill', nodes: [node], at, until: at + 1 };
+  });
+  return [{ kind: 'late-delivery', nodes, ppm: 200_000, keepsUptime: true, at: 0, until: cluster.endMicros }, ...kills];
 }
 
 /** Takes links down several times in a row (Gill et al., Understanding Network Failures in Data Centers, 2011). */
