@@ -41,6 +41,7 @@ export function barkfsObservers(settings: BarkfsSettings): Check[] {
         barkfsObserver(view, report, clusterOptions(settings), {
           faults,
           quietFromMicros: liveness === undefined ? settings.quietFromMicros : null,
+          expectsSuccess: settings.lastOperationsBoundMicros !== undefined,
         }),
       BARKFS_HARMS,
     ),

@@ -1,7 +1,7 @@
 /** Properties that must hold within a time limit after the last fault. */
 import { isCorrupt, type BarkfsOptions, type ChunkMetadata, type ChunkServerState } from '@barksim/barkfs-nodes/barkfs';
-import { at, formatMicros, type Check, type Micros, type NodeId } from '@barksim/authoring';
-import type { WorldView } from '@barksim/authoring/protocols';
+import { at, formatMicros, SECOND, type Check, type Micros, type NodeId } from '@barksim/authoring';
+import type { OperationRecord, WorldView } from '@barksim/authoring/protocols';
 import { hasAllBlocks } from './properties/models/lost-blocks.ts';
 import { activeServers, countRacks } from './properties/placement-checks.ts';
 import { findReplica } from './properties/models/replica-view.ts';
@@ -16,7 +16,6 @@ import {
   SERVERS_REGISTERED,
   USABLE_AGAIN,
 } from './properties/property-names.ts';
-import { findSlowOperation, successAfterFaults } from './quiet-operations.ts';
 import { clusterOptions, type BarkfsSettings } from './settings.ts';
 
 type FindProblem = (view: WorldView) => string | undefined;
@@ -68,7 +67,6 @@ export function barkfsDeadlines(settings: BarkfsSettings): Check[] {
         return findFailedOperation(view, settings.workloads, options) ?? findUnavailableChunk(view, options);
       },
     );
-    deadlines.push(successAfterFaults(quietFromMicros, options));
   }
   const { operationBoundMicros } = settings;
   if (operationBoundMicros !== undefined) {
@@ -158,4 +156,20 @@ function holdsCurrentReplica(view: WorldView, server: NodeId, chunk: ChunkMetada
   return isCorrupt(replica)
     ? view.monotonicClockOf(server) - replica.corruptSince < boundMicros
     : (findReplica(view, server, chunk.handle)?.version ?? -1) >= chunk.version;
+}
+
+/** The time a new cluster needs to elect a leader and register its chunk servers. */
+const STARTUP_MICROS = 2 * SECOND;
+
+/** Describes the first operation that took longer than `boundMicros`, if there is one. */
+function findSlowOperation(view: WorldView, sinceMicros: Micros, boundMicros: Micros): string | undefined {
+  const durationOf = ({ outcome, invokedAtMicros, returnedAtMicros }: OperationRecord): Micros =>
+    (outcome === 'open' ? view.nowMicros : returnedAtMicros) - invokedAtMicros;
+  const slow = view.history.operations.find(
+    (record) => record.invokedAtMicros >= Math.max(sinceMicros, STARTUP_MICROS) && durationOf(record) > boundMicros,
+  );
+  return (
+    slow &&
+    `${slow.operation.f} ${slow.operation.path} by ${view.nameOf(slow.client)} took ${formatMicros(durationOf(slow))}`
+  );
 }

@@ -52,4 +52,27 @@ describe('the check for success after faults', () => {
     expect(report.violations).toEqual([]);
     expect(results(operations[0])[2]).toBe('EIO');
   });
+
+  it("doesn't allow `EIO` for an intact chunk, even just after a server with a faulty disk has restarted", () => {
+    const programs = makeBarkfsPrograms({
+      wrapFileClient: (client) => ({
+        ...client,
+        onMessage(state, message, from, host) {
+          if (message.type !== 'chunk-found') return client.onMessage(state, message, from, host);
+          client.onMessage(state, { type: 'chunk-not-found', request: message.request, errno: 'EIO' }, from, host);
+        },
+      }),
+    });
+    const write = perform({ f: 'write', path: '/a', offset: 0, data: 'woof' });
+    const { report } = runScripts({
+      scripts: [[perform({ f: 'create', path: '/a' }), waitUntil(3 * SECOND), write]],
+      programs,
+      faults: [
+        { kind: 'bit-rot', node: 1, filePrefix: 'none', at: SECOND },
+        { kind: 'crash', nodes: [1], at: SECOND, until: 2 * SECOND },
+      ],
+      settings: { chunkServerCount: 3, quietFromMicros: 2.9 * SECOND, lastOperationsBoundMicros: 5 * SECOND },
+    });
+    expect(report.violations[0]?.property).toBe(SUCCESS_AFTER_FAULTS);
+  });
 });

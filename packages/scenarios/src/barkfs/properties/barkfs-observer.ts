@@ -27,13 +27,15 @@ export interface PlannedFaults {
   readonly quietFromMicros: Micros | null;
   /** Whether clients may cancel operations. Default: false. */
   readonly cancelsOperations?: boolean;
+  /** Whether operations that start after the last fault must succeed. Default: false. */
+  readonly expectsSuccess?: boolean;
 }
 
 export function barkfsObserver(
   view: WorldView,
   report: Reporter,
   options: BarkfsOptions,
-  { faults, quietFromMicros, cancelsOperations = false }: PlannedFaults,
+  { faults, quietFromMicros, cancelsOperations = false, expectsSuccess = false }: PlannedFaults,
 ): Observer {
   const context: ObserverContext = {
     view,
@@ -44,6 +46,7 @@ export function barkfsObserver(
       (fault) => fault.kind !== 'clock-drift' || Math.abs(fault.driftPpm) <= options.maxDriftPpm,
     ),
     cancelsOperations,
+    expectsSuccess,
     state: newObserverState(),
   };
   const firstServer = options.masters.length;

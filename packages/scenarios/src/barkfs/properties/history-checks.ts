@@ -16,6 +16,7 @@ import { addNamespaceOperation, checkNamespace } from './namespace-checks.ts';
 import { chunkOf, ledgerOf, type ObserverContext } from './observer-context.ts';
 import { APPEND, READ_FRESHNESS, WRITE_WHOLE } from './property-names.ts';
 import { checkReadContents, checkStat } from './read-checks.ts';
+import { checkSuccess } from './success-checks.ts';
 
 export function checkHistory(context: ObserverContext): void {
   const { view, state, options } = context;
@@ -29,6 +30,7 @@ export function checkHistory(context: ObserverContext): void {
     if (record.outcome !== 'ok') {
       checkError(context, record);
       if (record.operation.f === 'read' && record.outcome === 'failed') checkUnsuccessfulRead(context, record);
+      checkSuccess(context, record);
       continue;
     }
     const operation = record.operation as FileOperation;

@@ -24,6 +24,7 @@ export interface ObserverContext {
   /** Whether all clocks stay within the drift bound. Otherwise, leases may overlap. */
   readonly hasBoundedDrift: boolean;
   readonly cancelsOperations: boolean;
+  readonly expectsSuccess: boolean;
   state: ObserverState;
 }
 

@@ -34,14 +34,6 @@ export function mayHaveCorruptReplicas(view: WorldView, server: NodeId): boolean
   return hadDiskFault(view, server) || faultsOn(view, server).some(isLikeDamage);
 }
 
-/**
- * Whether a server may have repaired a block that it reported as corrupt, by replaying its log after a restart. Until
- * that server reports again, the master is right to treat the block as lost.
- */
-export function mayHaveHealed(view: WorldView, { chunkServers }: BarkfsOptions): boolean {
-  return chunkServers.some((server) => view.bootCountOf(server) > 1 && mayHaveCorruptReplicas(view, server));
-}
-
 /** Whether a fault may have made some of the server's blocks unusable even though they are intact on disk. */
 export function mayHideBlocks(view: WorldView, server: NodeId): boolean {
   return faultsOn(view, server).some((fault) => (fault.kind === 'bit-rot' ? fault.failsReads : isLikeDamage(fault)));

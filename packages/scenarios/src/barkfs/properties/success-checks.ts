@@ -1,0 +1,55 @@
+/** Checks operations that start after the last fault. They may only fail because of their path, as with `ENOENT`. */
+import type { FileOperation } from '@barksim/barkfs-nodes/barkfs';
+import type { Micros } from '@barksim/authoring';
+import type { OperationRecord } from '@barksim/authoring/protocols';
+import { possibleFiles } from './models/file-names.ts';
+import { isNamespaceError } from './models/namespace-model.ts';
+import { faultsExplainDataLoss } from './models/unavailable-chunks.ts';
+import { chunkOf, type ObserverContext } from './observer-context.ts';
+import { SUCCESS_AFTER_FAULTS } from './property-names.ts';
+
+const DATA_OPERATIONS: readonly FileOperation['f'][] = ['read', 'write', 'append', 'stat', 'snapshot', 'truncate'];
+
+/** Checks an operation as soon as it fails, because a lost chunk that explains a failure may be deleted later. */
+export function checkSuccess(context: ObserverContext, record: OperationRecord): void {
+  const { view, report, quietFromMicros, expectsSuccess } = context;
+  if (!expectsSuccess || quietFromMicros === null || !isUnexplainedFailure(context, record, quietFromMicros)) return;
+  const { operation, client, outcome, result } = record;
+  const request = `${operation.f} ${operation.path ?? 'request'}`;
+  report.violation(
+    SUCCESS_AFTER_FAULTS,
+    'every operation started after the last fault either succeeds or fails with a path error such as ENOENT',
+    `${request} by ${view.nameOf(client)} ended with ${result} (outcome: ${outcome})`,
+    [client],
+  );
+}
+
+function isUnexplainedFailure(context: ObserverContext, record: OperationRecord, sinceMicros: Micros): boolean {
+  const { view, options } = context;
+  const { invokedAtMicros, operation, result } = record;
+  if (isNamespaceError(result)) return false;
+  // The master needs a while to learn that a full disk has space again, or that a restart has repaired a lost block.
+  const knownAtMicros = sinceMicros + options.serverTimeoutMicros + 3 * options.heartbeatMicros;
+  if (invokedAtMicros < (result === 'ENOSPC' ? knownAtMicros : sinceMicros)) return false;
+  // The server may be lost permanently.
+  if (operation.f === 'verify') return view.isUp(operation.server);
+  if (!DATA_OPERATIONS.includes((operation as FileOperation).f)) return true;
+  if (result === 'EIO' && view.nowMicros < knownAtMicros && mayUseHealedChunk(context, record)) return false;
+  return !faultsExplainDataLoss(view, options);
+}
+
+/**
+ * Whether a server may have repaired a block of the operation's file, by replaying its log after a restart. Until that
+ * server reports again, the master is right to treat the block as lost.
+ */
+function mayUseHealedChunk(context: ObserverContext, record: OperationRecord): boolean {
+  const { state, options } = context;
+  const handles = possibleFiles(state.fileNames, record, options)
+    .flatMap(({ fileId }) => state.metadata.files.get(fileId)?.chunks ?? [])
+    .flatMap((handle) => [handle, chunkOf(context, handle)?.origin?.source]);
+  // A chunk that has been removed may have belonged to the file when the operation started.
+  return [...state.ledgers].some(
+    ([handle, { hasReplayedCorrupt }]) =>
+      hasReplayedCorrupt && (handles.includes(handle) || chunkOf(context, handle) === undefined),
+  );
+}
