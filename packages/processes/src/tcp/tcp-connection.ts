@@ -194,7 +194,11 @@ export class TcpConnection {
     this.#attempt = attempt;
     this.#keepAlive.onSegment(this.#stack.nowMicros);
     this.isOpen = true;
-    this.#send({ type: 'syn-ack', ...this.#address, ack: 0 });
+    this.#send(this.synAck);
+  }
+
+  get synAck(): Segment {
+    return { type: 'syn-ack', ...this.#address, ack: this.#expected };
   }
 
   /** Hands the connection to another process on the same machine and restarts its timers. */
@@ -257,6 +261,7 @@ export class TcpConnection {
     return Math.max(0, this.#writtenBytes - this.#acknowledgedBytes - this.#stack.owner.sendBufferBytes);
   }
 
+  /** Whether the program has ended or closed its side. */
   get hasEnded(): boolean {
     return this.#hasEnded;
   }
@@ -272,7 +277,11 @@ export class TcpConnection {
   }
 
   get canWrite(): boolean {
-    return !this.isClosed && !this.#hasEnded;
+    return !this.isClosed && this.#isSending;
+  }
+
+  get #isSending(): boolean {
+    return !this.#hasEnded && !this.#isCutOff;
   }
 
   /** Half-closes the connection, so the peer can keep sending. Calls `onAccepted` once earlier writes are accepted. */
@@ -291,14 +300,14 @@ export class TcpConnection {
     while (this.isOpen && !this.isClosed && !this.#isBreaking && this.#inFlight.length < WINDOW) {
       if (this.#allowedBytes === 0) return;
       const isFull = this.#unsent.length >= this.#segmentBytes;
-      if (!isFull && this.#joinsWrites && !this.#hasEnded && this.#inFlight.length > 0) return;
+      if (!isFull && this.#joinsWrites && this.#isSending && this.#inFlight.length > 0) return;
       if (this.#unsent.length > 0) {
         const length = Math.min(this.#unsent.length, this.#segmentBytes, this.#allowedBytes);
         this.#allowedBytes -= length;
         this.#sendNext('data', this.#unsent.slice(0, length));
         this.#unsent = this.#unsent.slice(length);
       } else {
-        if (this.#hasEnded && !this.#hasSentEnd) this.#sendNext('fin', '');
+        if (!this.#isSending && !this.#hasSentEnd) this.#sendNext('fin', '');
         return;
       }
     }
@@ -309,7 +318,7 @@ export class TcpConnection {
     const cut = type === 'data' ? this.#stack.takeBreak(bytes.length) : undefined;
     if (cut?.how === 'close') {
       this.#unsent = '';
-      this.#hasEnded = this.#isCutOff = true;
+      this.#isCutOff = true;
     } else if (cut !== undefined) {
       this.#isBreaking = true;
       this.#startTimer('break', BREAK_DELAY);
@@ -362,7 +371,7 @@ export class TcpConnection {
     switch (segment.type) {
       case 'syn':
         // Our `syn-ack` was lost, so send it again.
-        return this.#send({ type: 'syn-ack', ...this.#address, ack: this.#expected });
+        return this.#send(this.synAck);
       case 'syn-ack':
         return this.#onSynAck();
       case 'rst':

@@ -75,6 +75,8 @@ export class TcpStack {
   readonly owner: TcpOwner;
   /** The longest that any connection has been prepared to probe a silent peer. */
   longestProbingMicros: Micros = 0;
+  /** The first `syn` of each connection that the kernel has accepted while the process is paused. */
+  readonly #backlog = new Map<string, Syn>();
   readonly #listeners = new Map<Port, Listener>();
   readonly #connections = new Map<string, TcpConnection>();
   /** The peers of connections that sat idle for a long time and have since closed. */
@@ -152,7 +154,7 @@ export class TcpStack {
   }
 
   hasConnection(from: NodeId, segment: Segment): boolean {
-    return this.#connections.has(`${from} ${segment.connection} ${segment.to}`);
+    return this.#connections.has(keyOf(from, segment));
   }
 
   /** Whether this process holds the other end of one of `peer`'s connections. */
@@ -161,7 +163,7 @@ export class TcpStack {
   }
 
   receive(from: NodeId, segment: Segment): void {
-    const connection = this.#connections.get(`${from} ${segment.connection} ${segment.to}`);
+    const connection = this.#connections.get(keyOf(from, segment));
     if (connection !== undefined) {
       connection.receive(segment);
     } else if (segment.type === 'syn' && this.accepts(from, segment.port)) {
@@ -177,11 +179,20 @@ export class TcpStack {
 
   /** Returns the kernel's reply while the process is paused. It still accepts connections and answers keepalives. */
   replyDuringPause(from: NodeId, segment: Segment): Segment | undefined {
-    const address = { ...replyAddressOf(segment), ack: 0 };
     if (segment.type === 'syn')
-      return this.accepts(from, segment.port) ? { type: 'syn-ack', ...address } : replyWithoutConnection(segment);
+      return this.accepts(from, segment.port) ? this.#queueSyn(from, segment) : replyWithoutConnection(segment);
     if (segment.type !== 'ack' || segment.isProbe !== true) return undefined;
-    return this.hasConnection(from, segment) ? { type: 'ack', ...address } : replyWithoutConnection(segment);
+    const ack: Segment = { type: 'ack', ...replyAddressOf(segment), ack: 0 };
+    return this.hasConnection(from, segment) ? ack : replyWithoutConnection(segment);
+  }
+
+  /** Returns the `syn-ack` for a paused process. All of a connection's `syn` segments get the same one. */
+  #queueSyn(from: NodeId, syn: Syn): Segment {
+    const key = keyOf(from, syn);
+    const connection = this.#connections.get(key);
+    if (connection !== undefined) return connection.synAck;
+    if (!this.#backlog.has(key)) this.#backlog.set(key, syn);
+    return { type: 'syn-ack', ...replyAddressOf(this.#backlog.get(key)!), ack: 0 };
   }
 
   accepts(from: NodeId, port: Port): boolean {
@@ -194,6 +205,7 @@ export class TcpStack {
     const { connection: id, port, clientPort, isToLocalhost = false } = syn;
     const connection = this.#open({ peer, id, side: 'server', localPort: port, remotePort: clientPort, isToLocalhost });
     connection.acceptConnection(syn.attempt);
+    this.#backlog.delete(connection.key);
     if (peer !== this.owner.nodeId && this.owner.probe.newConnections() === 'closed') connection.close();
     else this.owner.enter(() => this.#listeners.get(port)!.accept(connection));
   }
@@ -269,4 +281,9 @@ export class TcpStack {
     if ((connection.middlebox?.longestIdleMicros ?? 0) >= IDLE_LIMITS.short)
       this.#peersOfClosed.add(connection.endpoints.peer);
   }
+}
+
+/** Returns the `TcpConnection.key` of the end that receives this segment. */
+function keyOf(from: NodeId, { connection, to }: Segment): string {
+  return `${from} ${connection} ${to}`;
 }

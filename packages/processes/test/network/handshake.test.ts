@@ -36,3 +36,10 @@ it("resets a connection whose server has lost power, even if it has accepted the
   const { output } = await runPrograms({ server: SERVER, client: CLIENT }, { interventions, faults });
   expect(output).toEqual({ server: [], client: ['ECONNRESET'] });
 });
+
+it('connects to a paused server whose first `syn-ack` is lost', async () => {
+  const interventions: Intervention[] = [arrives('syn', 0.5), { on: 'server>client syn-ack #1', action: 'drop' }];
+  const faults: Fault[] = [{ kind: 'pause', nodes: [0], at: 0.4 * SECOND, until: 3 * SECOND }];
+  const { output } = await runPrograms({ server: SERVER, client: CLIENT }, { interventions, faults });
+  expect(output).toEqual({ server: ['pay'], client: ['done'] });
+});
