@@ -34,6 +34,15 @@ static void fail_sync(ino_t inode) {
   }
 }
 
+/* Returns the changes that a sync covers if it starts now. */
+static struct sync_scope start_sync(const struct disk_file *file, enum sync_kind kind) {
+  if (sync_rules & SYNC_LIES || (file != NULL && file->area != AREA_DATA)) return (struct sync_scope){0};
+  collect_stores(file == NULL ? 0 : file->status.st_ino, 0, MAX_OFFSET);
+  struct sync_scope scope = scope_of_sync(file == NULL ? NULL : &file->status, kind);
+  scope.is_ordered = sync_rules & SYNC_ORDERS_ENTRIES;
+  return scope;
+}
+
 static long end_sync(struct disk_file *file) {
   const struct call *call = &current->call;
   if (call->decision.error == 0) make_durable(call->sync_scope);
@@ -51,12 +60,7 @@ static long await_sync(struct disk_file *file, enum sync_kind kind) {
   struct call *call = &current->call;
   if (!call->is_retry) {
     call->sync_end_nanos = request_nanos + sync_nanos;
-    bool has_effect = !(sync_rules & SYNC_LIES) && (file == NULL || file->area == AREA_DATA);
-    if (has_effect) {
-      collect_stores(file == NULL ? 0 : file->status.st_ino, 0, MAX_OFFSET);
-      call->sync_scope = scope_of_sync(file == NULL ? NULL : &file->status, kind);
-      call->sync_scope.is_ordered = sync_rules & SYNC_ORDERS_ENTRIES;
-    }
+    call->sync_scope = start_sync(file, kind);
     reply(RECORD_SYNCED, 0);
   }
   return call->sync_end_nanos > request_nanos ? park(NULL, UNINTERRUPTIBLE) : end_sync(file);
@@ -76,18 +80,30 @@ long on_fdatasync(int fd) { return sync_descriptor(fd, DATA_SYNC); }
 
 long on_sync(void) { return report_sync_of_all() == HOLD ? HOLD : await_sync(NULL, FULL_SYNC); }
 
-/* Falls back to syncing everything if the range spans several mappings or the mapped path no longer exists. */
+/* Finds the file in /data that is behind a mapping, even if it has been removed. Returns false if there is none. */
+static bool find_mapped_file(const struct mapping *mapping, struct path *path) {
+  if (mapping->name[0] != '/' || resolve_text(AT_FDCWD, mapping->name, 0, path) < 0) return false;
+  if (!path->exists) path->status = (struct stat){.st_ino = mapping->inode, .st_mode = S_IFREG};
+  return path->area == AREA_DATA;
+}
+
 long on_msync(address_t address, size_t length, int flags) {
   if (!(flags & MS_SYNC) || flags & MS_ASYNC || length == 0) return PASS;
   if (current->call.is_retry) return await_sync(NULL, FULL_SYNC);
   TRY(INJECT(SYS_msync, address, length, flags & ~MS_SYNC));
-  struct mapping mapping = find_mapping(address);
-  if (length > mapping.end - address) return await_sync(NULL, FULL_SYNC);
-  struct path path;
-  if (mapping.name[0] != '/') return 0;
-  if (resolve_text(AT_FDCWD, mapping.name, 0, &path) < 0 || !path.exists) return await_sync(NULL, FULL_SYNC);
-  if (report_path_call("msync", &path, NULL) == HOLD) return HOLD;
-  return await_sync(&(struct disk_file){.area = path.area, .status = path.status}, DATA_SYNC);
+  struct path path, last = {0};
+  for (address_t next = address; next < address + length;) {
+    struct mapping mapping = find_mapping(next);
+    next = mapping.end;
+    if (!find_mapped_file(&mapping, &path)) continue;
+    /* If the range covers several files, only the last one's sync takes time and can fail. */
+    if (last.area == AREA_DATA && last.status.st_ino != path.status.st_ino)
+      make_durable(start_sync(&(struct disk_file){.area = last.area, .status = last.status}, DATA_SYNC));
+    last = path;
+  }
+  if (last.area != AREA_DATA) return 0;
+  if (report_path_call("msync", &last, NULL) == HOLD) return HOLD;
+  return await_sync(&(struct disk_file){.area = last.area, .status = last.status}, DATA_SYNC);
 }
 
 /* ---- Reads ---- */

@@ -31,8 +31,8 @@ bool read_mapping(FILE *mappings, struct mapping *mapping) {
   char line[PATH_MAX];
   if (fgets(line, sizeof line, mappings) == NULL) return false;
   mapping->name[0] = 0;
-  sscanf(line, "%lx-%lx %4s %lx %*s %*s %[^\n]", &mapping->start, &mapping->end, mapping->permissions, &mapping->offset,
-         mapping->name);
+  sscanf(line, "%lx-%lx %4s %lx %*s %lu %[^\n]", &mapping->start, &mapping->end, mapping->permissions, &mapping->offset,
+         &mapping->inode, mapping->name);
   make_virtual(mapping->name);
   return true;
 }

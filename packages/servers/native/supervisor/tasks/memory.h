@@ -16,6 +16,7 @@
 /* A line of /proc/PID/maps. */
 struct mapping {
   address_t start, end, offset;
+  ino_t inode;
   char permissions[5];
   /* The file's path as the server sees it. */
   char name[PATH_MAX];

@@ -28,6 +28,20 @@ static void *store(void) {
   return memcpy(page, second, strlen(second));
 }
 
+/* Syncs the file's first page and an anonymous one with a single call. */
+static long store_and_sync_range(void) {
+  long size = sysconf(_SC_PAGESIZE);
+  char *pages = mmap(NULL, 2 * size, PROT_READ, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+  mmap(pages, size, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_FIXED, open_with(0), 0);
+  return msync(memcpy(pages, second, strlen(second)), 2 * size, MS_SYNC);
+}
+
+/* Syncs the file through a mapping whose name is gone. */
+static long store_and_sync_removed(void) {
+  void *page = store();
+  return remove(name) < 0 ? -1 : msync(page, 1, MS_SYNC);
+}
+
 /* Returns while a child process is still syncing. */
 static long start_sync(void) {
   if (fork() == 0) _exit(fsync(open_with(0)));
@@ -57,6 +71,8 @@ static long carry_out(int client) {
   if (is("create-read-only")) return write(creat(name, 0400), second, strlen(second));
   if (is("store")) return store() != NULL;
   if (is("store-msync")) return msync(store(), 1, MS_SYNC);
+  if (is("store-msync-range")) return store_and_sync_range();
+  if (is("store-remove-msync")) return store_and_sync_removed();
   if (is("truncate")) return truncate(name, atol(second));
   if (is("ftruncate")) return ftruncate(open_with(0), atol(second));
   if (is("fallocate")) return fallocate(open_with(0), 0, 0, atol(second));

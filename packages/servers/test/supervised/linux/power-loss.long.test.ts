@@ -115,6 +115,8 @@ describe('a power loss', () => {
       'append a X; ftruncate new 2; store-msync new X',
       '[old][other][X.]',
     ],
+    ['only the files in the range of an msync', 'append folder/b X; store-msync-range a X', '[Xld][other][failed]'],
+    ['a removed file after msync, and no other', 'append folder/b X; store-remove-msync a X', '[Xld][other][failed]'],
     ['stores into a mapping before fsync', 'store a XY; pwrite a 1 Z; fsync a; store a W', '[XZd][other][failed]'],
     [
       'a mapped file that has shrunk and grown',
