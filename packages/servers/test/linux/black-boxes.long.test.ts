@@ -177,6 +177,7 @@ it.each([
   const scenario = subscription(mode, 'common');
   const kinds = (await drawFaults(scenario)).map(({ kind }) => kind);
   expect(['dead-connection', 'idle-drop'].filter((kind) => kinds.includes(kind as never))).toEqual(expected);
+  expect(kinds).toContain('refused-connections');
 });
 
 function withPeer(faults: Faults, options?: Partial<LinuxServerOptions>): Scenario {

@@ -99,9 +99,9 @@ export class ServiceFaults implements FaultSteering {
     if (kind === 'slow-link') return profileOf(this.#scenario).electionMicros === undefined;
     if (kind === 'call-fault') return targets.areBlackBoxes !== true || targets.hasFileCalls === true;
     if (targets.areBlackBoxes !== true) return !FOCUSED_KINDS.includes(kind);
-    // Linux programs have no focused runs, so these two join the mix if they have a connection to hit.
+    // Linux programs have no focused runs, so these three join the mix if they have a connection to hit.
     if (kind === 'idle-drop') return targets.paths?.some(({ staysIdle }) => staysIdle) === true;
-    if (kind === 'dead-connection') return (targets.dependencies ?? []).length > 0;
+    if (kind === 'dead-connection' || kind === 'refused-connections') return (targets.dependencies ?? []).length > 0;
     return !FOCUSED_KINDS.includes(kind) && !CLIENT_KINDS.includes(kind);
   }
 
