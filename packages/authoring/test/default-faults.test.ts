@@ -233,6 +233,21 @@ it.each<[Options, string]>([
   expect(scenario.describeUntried!({})).toContain(expected);
 });
 
+it.each<[Options['faults'], string]>([
+  [{ except: ['call-fault'] }, 'failed writes (excluded in `faults`)'],
+  [['crash', 'kill'], 'failed writes (not in `faults`)'],
+  [{ atomicFirstBoot: true }, 'faults in a first boot (excluded in `faults`)'],
+  [{ budget: { limits: [], allows: () => false } }, 'some faults in a first boot (limited by `faults.budget`)'],
+])('a store that passes with %o hears what its disk was spared: %s', (faults, expected) => {
+  const store = pinger(({ disk }) => {
+    disk.cell('ticks').write(1);
+    return 0;
+  });
+  const scenario = scenarioOf({ faults, duration: '1s' } as Options, store);
+  const coverages = Array.from({ length: 10 }, (_, seed) => runSeed(scenario, String(seed)).coverage);
+  expect(scenario.describeUntried!(Object.assign({}, ...coverages))).toContain(expected);
+});
+
 it.each([
   ['fail', 'power losses, kills, pauses,'],
   ['kill', 'power losses, pauses,'],

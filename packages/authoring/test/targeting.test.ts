@@ -136,8 +136,17 @@ describe('the default faults reach file operations', () => {
   });
 
   it('that only the first boot makes, if the scenario has its own budget', () => {
-    const budget: FaultBudget = { limits: [], allows: (view) => view.isUp(0) && !view.stateOf(1).isBroken };
+    const budget: FaultBudget = { limits: [], allows: () => true };
     expect(findBreakingFaults(installer, { budget })).toContainEqual(expect.objectContaining({ fromBoot: true }));
+  });
+
+  it('that only the first boot makes, unless the budget refuses', () => {
+    expect(findBreakingFaults(installer, { budget: { limits: [], allows: () => false } })).toEqual([]);
+  });
+
+  it("that only the first boot makes, and says what to do if the budget reads a state that isn't there yet", () => {
+    const budget: FaultBudget = { limits: [], allows: (view) => !view.stateOf(0).isBroken };
+    expect(() => findBreakingFaults(installer, { budget })).toThrow('check `fault.fromBoot` first');
   });
 
   it('that only a timeout leads to', () => {

@@ -18,8 +18,8 @@ import type { Finding, Moment, Property, RunFacts } from './property.ts';
 const EARLY_CHECK_GROWTH = 1.25;
 
 const HALF_UPDATED =
-  'That proves nothing, because the condition has read the state of a node that a fault stopped mid-handler. ' +
-  'To get a verdict, skip the nodes whose `isUp` is false';
+  "barksim can't tell whether that's a bug, because the condition has read the state of a node that a fault stopped " +
+  'mid-handler, or may have kept some of it in `memory`. To get a verdict, skip the nodes whose `isUp` is false';
 
 export function checkOf(property: Property): Check {
   return defineCheck(() => checkerOf(property));

@@ -19,6 +19,7 @@ interface Assumption {
 
 const ORDERED: Assumption = { words: 'messages arrive in order', option: 'orderedMessages: true' };
 const WIPED: Assumption = { words: 'a failed first boot ends with a wiped disk', option: 'atomicFirstBoot: true' };
+const WRITE_ERRORS = ['file-error', 'disk-full', 'disk-errors'];
 /** The bounds that reports suggest: a generous one for NTP, and the one that Spanner assumes for quartz. */
 const SUGGESTED = { skewMillis: 250, driftPpm: 200 };
 
@@ -40,7 +41,9 @@ export function describeUntried(
   }
   const hasBrokenDisk = FAULT_DEFINITIONS.some(({ kind, damagesDurable }) => damagesDurable === true && wasTried(kind));
   const usesDisks = (profiled?.profile.diskUsers.length ?? 0) > 0;
+  if (usesDisks && !WRITE_ERRORS.some(wasTried)) add(explainIntactWrites(allowed, profiled!), 'failed writes');
   if (usesDisks && allowed.hasAtomicFirstBoot) add('excluded in `faults`', 'faults in a first boot');
+  if ('fault/vetoed-at-boot' in coverage) add('limited by `faults.budget`', 'some faults in a first boot');
   if (usesDisks && !hasBrokenDisk) add('opt-in', 'broken disks');
   const parts = [...wordsByReason].map(([reason, words]) => `${words.join(', ')} (${reason})`);
   return parts.length === 0 ? undefined : parts.join('; ');
@@ -50,6 +53,12 @@ function explainUntried(kind: FaultKind, allowed: FaultPlan, profiled: ProfiledS
   if (allowed.excludes(kind)) return 'excluded in `faults`';
   if (!allowed.draws(kind)) return allowed.isDefault ? "the kit's nodes have no disk" : 'not in `faults`';
   return (profiled && explainFutility(kind, profiled)) ?? 'run more seeds';
+}
+
+function explainIntactWrites(allowed: FaultPlan, profiled: ProfiledScenario): string {
+  const { groups, ownServers } = profiled.targets;
+  const isOwn = profiled.profile.diskUsers.some((group) => groups[group]?.some((id) => ownServers.includes(id)));
+  return isOwn ? explainUntried('call-fault', allowed, profiled) : 'they apply to none of your programs';
 }
 
 /** Describes each assumption that would rule out a shrunk run, and the line that declares it. */

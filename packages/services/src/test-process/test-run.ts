@@ -171,7 +171,7 @@ export class TestRun {
     }
   }
 
-  /** Never returns if the setup fails. It isn't retried, because a second attempt could hide what the first has seen. */
+  /** Never returns if the setup fails. It isn't retried, because a second attempt could hide what the first saw. */
   async #setUp(setup: () => unknown): Promise<void> {
     let problem: string | undefined = 'it has not returned';
     const done = (async () => setup())().then(

@@ -391,6 +391,7 @@ function moveAfterBoot(faults: readonly Fault[], byMicros: Micros): Fault[] {
  * or slow the test process.
  */
 function sparesTester(view: WorldView, fault: Fault, startDelayMicros = 0): boolean {
+  if (precedesBoot(fault)) return true;
   const isOverBeforeStart = fault.kind === 'call-fault' && (fault.until ?? Infinity) <= startDelayMicros;
   if (!isOverBeforeStart && progressOf(view)?.readyMicros === undefined) return false;
   if (!targetsOf(fault).includes(view.nodeCount - 1)) return true;

@@ -102,6 +102,7 @@ export interface RunReport {
    * - `fault/<kind>`: faults that started
    * - `effect/<kind>`: how often a fault of this kind had an effect
    * - `call-fault/<kind>`: how often a `call-fault` stopped a node with a `crash`, `kill` or `pause`
+   * - `call-fault/file-error`: how often a `call-fault` made a file operation fail or stop short
    * - `idle/<kind>`: 1 if faults of this kind started, but had no effect
    * - `unfired/<kind>`: planned faults that did not start, because no node had the role, they would have exceeded
    *   `faults.atMost` or `faults.budget`, or the run had ended

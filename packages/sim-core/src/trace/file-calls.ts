@@ -26,5 +26,5 @@ function describeArguments({ path, dest, bytes, offset, length }: PastFileCall):
 
 export function describeDamage({ name, index, offset }: DamagedData): string {
   if (index !== undefined) return `record ${index} of ${name} is damaged`;
-  return `${name} is damaged${offset === undefined ? '' : ` at offset ${offset}`}`;
+  return `${name} is damaged${offset === undefined ? '' : ` at offset ${grouped(offset)}`}`;
 }

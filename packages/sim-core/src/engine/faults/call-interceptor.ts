@@ -116,7 +116,10 @@ export class CallInterceptor {
     if (position === undefined) return undefined;
     const { action, code, awaits = call.kind } = this.#faultAt(position);
     if (!stopsCaller(action)) this.#recordHit(position, node, call);
-    if (!stopsCaller(action) && call.medium === 'file') node.diskErrorBoot = node.bootCount;
+    if (!stopsCaller(action) && call.medium === 'file') {
+      node.diskErrorBoot = node.bootCount;
+      this.#world.results.tally.sometimes('call-fault/file-error');
+    }
     const held = action === 'crash-callee' ? this.#holdSyncs(position, call.callee!) : undefined;
     return {
       action,

@@ -8,7 +8,6 @@
 import { targetsIn, type AnyFault } from '../../values/fault-data.ts';
 import type { NodeId } from '../../values/ids.ts';
 import type { WorldView } from '../../properties/observer.ts';
-import { precedesBoot } from './call-interceptor.ts';
 import { allowsImpairment, type ImpairmentLimit, type ResolvedFault, type StartedFault } from './impairment-limit.ts';
 
 export interface DamageLimit {
@@ -24,8 +23,8 @@ export interface FaultBudget<F extends AnyFault = AnyFault> {
   /** Whether damaging these nodes now would destroy the last intact copy of some data. Default: never. */
   losesLastCopy?(view: WorldView, damaged: readonly NodeId[]): boolean;
   /**
-   * Whether this fault may start now. Targets such as `leader` are already resolved to node ids. Not called for a
-   * fault in a first boot, when there is no state to look at yet. Default: always.
+   * Whether this fault may start now. Targets such as `leader` are already resolved to node ids. For a fault with
+   * `fromBoot`, nodes may still be down and have no state. Default: always.
    */
   allows?(view: WorldView, fault: F): boolean;
 }
@@ -42,7 +41,7 @@ export function isWithinBudget(
   fault: ResolvedFault,
   view: WorldView,
 ): boolean {
-  if (!precedesBoot(fault.fault) && budget.allows?.(view, fault.fault) === false) return false;
+  if (budget.allows?.(view, fault.fault) === false) return false;
   const added = damagedBy(fault);
   const damaged = [...new Set([...started.flatMap(damagedBy), ...added])];
   const allowsDamage = ({ nodes, mostDamaged }: DamageLimit): boolean => {

@@ -139,7 +139,15 @@ export class FaultController {
   #exceedsBudget(fault: AnyFault): boolean {
     if (this.#budget === undefined) return false;
     const effect = this.#effectOf(fault);
-    return !isWithinBudget(this.#budget, this.#startedFaults(), { fault, effect }, this.#world.view);
+    try {
+      return !isWithinBudget(this.#budget, this.#startedFaults(), { fault, effect }, this.#world.view);
+    } catch (error) {
+      if (!precedesBoot(fault)) throw error;
+      throw new ContractError(
+        `\`faults.budget\` threw ${String(error)} for a fault in a first boot, when nodes may have no state yet: ` +
+          'check `fault.fromBoot` first, or declare `faults: { atomicFirstBoot: true }`',
+      );
+    }
   }
 
   /** Whether the node's first boot waits for a fault with `fromBoot`. */
@@ -167,6 +175,7 @@ export class FaultController {
     }
     if (isVetoed) {
       this.#world.results.tally.sometimes('fault/vetoed-by-budget');
+      if (precedesBoot(fault)) this.#world.results.tally.sometimes('fault/vetoed-at-boot');
       return;
     }
     const effect = this.#effectOf(fault);
