@@ -56,6 +56,19 @@ it('a stall without `ppm` rotates among call sites, ends in the next second, and
   expect(await shownWith(fault, client)).toEqual([[1, 0], [0, 1], [1, 0], [0, 0], 0]);
 });
 
+it("a datagram that waits for a stalled process doesn't reach its next boot", async () => {
+  const client = `import dgram from 'node:dgram';
+    dgram.createSocket('udp4', () => show('received')).bind(53);
+    Date.now(), Date.now();`;
+  const server = `import dgram from 'node:dgram';
+    setTimeout(() => dgram.createSocket('udp4').send('old', 53, 'client'), 200);`;
+  const faults: Fault[] = [
+    { kind: 'stalls', nodes: ['client'], ppm: 1_000_000, stallMicros: SECOND, at: 0, until: 150 * MILLISECOND },
+    { kind: 'crash', nodes: ['client'], at: 300 * MILLISECOND, until: 400 * MILLISECOND },
+  ];
+  expect(await shownWith(faults, client, server)).toEqual([]);
+});
+
 it('a slow thread pool delays asynchronous file operations, but not synchronous ones', async () => {
   const client = `import fs from 'node:fs';
     for (const stat of [fs.statSync, fs.promises.stat]) {

@@ -203,6 +203,11 @@ export class EventQueue {
     return entries.sort((one, other) => (isBefore(one, other) ? -1 : 1)).map(({ next: _next, ...fields }) => fields);
   }
 
+  /** Removes the entries that match. It rebuilds the queue, so it's slow. */
+  remove(matches: (entry: QueueEntry) => boolean): void {
+    this.load({ sequence: this.#sequence, entries: this.entries().filter((entry) => !matches(entry)) });
+  }
+
   save(): { sequence: number; entries: QueueEntry[] } {
     return { sequence: this.#sequence, entries: this.entries() };
   }

@@ -168,6 +168,14 @@ export class Admission {
     }
   }
 
+  /** Drops the messages that wait for the end of a stall, because their process has stopped. */
+  dropStalledMessages({ id, stalledUntilMicros }: SimNode): void {
+    this.#world.queue.remove(
+      ({ time, kind, node, ticket }) =>
+        time === stalledUntilMicros && kind === MESSAGE && node === id && ticket === ARRIVED,
+    );
+  }
+
   /** Releases deferred events that no longer have to wait. Call this after a fault starts or ends on the node. */
   settle(node: SimNode): void {
     const freed = node.stuckEvents.filter(({ rule }) => !node.stuckRequests.some((each) => equals(each, rule)));

@@ -117,6 +117,7 @@ function stopProcess(node: SimNode, world: World): void {
   node.timers.clear();
   node.awaitingSync.clear();
   node.parked = [];
+  if (node.stalledUntilMicros !== 0) world.admission.dropStalledMessages(node);
   node.stalledUntilMicros = 0;
   node.refreshOpen();
   node.work.drain();
