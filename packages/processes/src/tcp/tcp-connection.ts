@@ -6,7 +6,7 @@
  *
  * - Congestion control and RTT estimation. The window is fixed, and the retransmission timeout starts at 200 ms. These
  *   mechanisms only affect timing, which link faults vary anyway. Don't use this model to measure throughput.
- * - Selective acknowledgements. Lost segments are retransmitted one by one, which just takes longer.
+ * - Selective acknowledgements. After a loss, the sender may also resend segments that have arrived.
  * - The advertised window. A receiver that isn't reading stops acknowledging new segments instead. This also stalls
  *   the sender, without the need for window probes.
  * - The handshake's final ACK, and the listen backlog. A process accepts on the first `syn`. Its code takes no virtual
@@ -161,8 +161,10 @@ export class TcpConnection {
   /** How long the retransmission timer has run since the last new acknowledgement. */
   #waitedMicros: Micros = 0;
   #repeatedAcks = 0;
-  /** Segments below this number were in flight when one was lost. We resend one of them each time an ACK arrives. */
+  /** Segments below this number were in flight when one was lost. */
   #recoverBelow = 0;
+  /** The segments that the latest round of that recovery has resent: how many, and the number after the last. */
+  #resent = { count: 1, below: 0 };
 
   // Receiving.
   #expected = 0;
@@ -352,8 +354,7 @@ export class TcpConnection {
     this.#sentLine = sent.slice(Math.max(0, sent.lastIndexOf('\n') - MAX_NAME_BYTES, sent.length - MAX_LINE_BYTES));
   }
 
-  #resend(segment: Data | undefined): void {
-    if (segment === undefined) return;
+  #resend(segment: Data): void {
     const copy = { ...segment, ack: this.#expected };
     const piece = STREAM_PIECES.get(segment);
     if (piece !== undefined) STREAM_PIECES.set(copy, piece);
@@ -422,7 +423,7 @@ export class TcpConnection {
     this.#waitedMicros = 0;
     this.#stopTimer('retransmit');
     if (this.#inFlight.length > 0) this.#startRetransmitTimer();
-    if (ack < this.#recoverBelow) this.#resend(this.#inFlight[0]);
+    if (ack < this.#recoverBelow && ack >= this.#resent.below) this.#resendMore(ack);
     this.#sendQueued();
     if (this.#waiters.length > 0) this.#stack.owner.enter(() => this.#wakeWaiters());
     if (this.#isCutOff && this.#inFlight.length === 0) this.#giveUpWaiters();
@@ -431,8 +432,19 @@ export class TcpConnection {
 
   /** Resends the first segment in flight immediately, and the others as acknowledgements arrive. */
   #recover(): void {
+    const [oldest] = this.#inFlight;
+    if (oldest === undefined) return;
+    const count = oldest.sequence < this.#recoverBelow ? this.#resent.count : 1;
+    this.#resent = { count, below: oldest.sequence + 1 };
     this.#recoverBelow = this.#nextSequence;
-    this.#resend(this.#inFlight[0]);
+    this.#resend(oldest);
+  }
+
+  /** Resends twice as many segments as in the last round trip, as slow start does (RFC 5681, section 3.1). */
+  #resendMore(ack: number): void {
+    const count = Math.min(2 * this.#resent.count, this.#recoverBelow - ack);
+    this.#resent = { count, below: ack + count };
+    for (const segment of this.#inFlight.slice(0, count)) this.#resend(segment);
   }
 
   #onData(segment: Data): void {
