@@ -61,6 +61,8 @@ struct call {
 
   /* A parked thread wakes at the deadline, when its condition holds, or on the first request after its sync ends. */
   int64_t deadline_nanos;
+  /* Whether the deadline stands for a wall-clock time, and so moves when that clock is set. */
+  bool follows_wall_clock;
   condition_t *condition;
   int64_t sync_end_nanos;
   enum interruption interruption;

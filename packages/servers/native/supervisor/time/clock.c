@@ -3,6 +3,7 @@
 #include <sys/times.h>
 
 #include "core/tracee.h"
+#include "time/timers.h"
 
 #define MAX_SECONDS 8000000000L
 
@@ -15,7 +16,13 @@ void reset_clock(void) { shared->now_nanos = shared->readings = 0; }
 void advance_clock(const struct request *request) {
   request_nanos = UPTIME_NANOS + request->monotonic_micros * MICROSECOND;
   shared->now_nanos = MAX(shared->now_nanos, request_nanos);
-  shared->wall_offset_nanos = request->wall_micros * MICROSECOND - request_nanos;
+  int64_t step_nanos = request->wall_micros * MICROSECOND - request_nanos - shared->wall_offset_nanos;
+  shared->wall_offset_nanos += step_nanos;
+  /* An absolute wait on the wall clock ends when that clock says so. See clock_nanosleep(2). */
+  FOR_LIVE_THREADS(thread)
+    if (thread->call.follows_wall_clock && thread->call.deadline_nanos != NEVER)
+      thread->call.deadline_nanos -= step_nanos;
+  move_wall_timers(-step_nanos);
 }
 
 int64_t nanos_of(struct timespec time) {
@@ -53,6 +60,7 @@ long read_deadline(address_t timespec, int clock) {
   TRY(READ(timespec, time));
   TRY(nanos_of(time));
   current->call.deadline_nanos = to_monotonic(clock, nanos_of(time));
+  current->call.follows_wall_clock = is_wall_clock(clock);
   return 0;
 }
 

@@ -35,6 +35,7 @@ static void start_timer(struct timer *timer, int clock, int64_t nanos, int64_t i
   timer->interval_nanos = interval_nanos == NEVER ? 0 : interval_nanos;
   if (nanos == 0) return;
   timer->time_nanos = MAX(1, to_monotonic(clock, nanos));
+  timer->follows_wall_clock = nanos != NEVER && is_wall_clock(clock);
   APPEND(running_timers, timer);
 }
 
@@ -53,6 +54,11 @@ int64_t next_timer_nanos(void) {
   int64_t nanos = NEVER;
   FOR_EACH(timer, running_timers) nanos = MIN(nanos, timer->time_nanos);
   return nanos;
+}
+
+void move_wall_timers(int64_t nanos) {
+  FOR_EACH(timer, running_timers)
+    if (timer->follows_wall_clock) timer->time_nanos = MAX(1, timer->time_nanos + nanos);
 }
 
 long get_timer(const struct timer *timer, address_t setting) {

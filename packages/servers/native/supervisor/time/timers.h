@@ -9,12 +9,15 @@ struct timer {
   int64_t time_nanos;
   int64_t interval_nanos;
   int clock;
+  /* Whether the expiry time was given as a wall-clock time. */
+  bool follows_wall_clock;
   void (*fire)(void *owner, uint64_t expirations);
   void *owner;
 };
 
 void fire_timers(void);
 int64_t next_timer_nanos(void);
+void move_wall_timers(int64_t nanos);
 void cancel_timer(struct timer *timer);
 void delete_timers_of(struct process *process);
 
