@@ -62,7 +62,7 @@ static void boot(uint32_t seed, const char *description) {
   reset_ports();
   reset_refusals();
   reset_segments();
-  reset_machine(description);
+  reset_machine(seed, description);
   launch_server(command);
 }
 

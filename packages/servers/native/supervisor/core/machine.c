@@ -5,6 +5,7 @@
 #include <sys/utsname.h>
 
 #include "core/call-table.h"
+#include "core/random.h"
 #include "core/tracee.h"
 #include "files/paths.h"
 #include "tasks/memory.h"
@@ -77,7 +78,15 @@ void create_machine(void) {
     require(symlink(LINKS[i].text, create_parents(LINKS[i].path)) == 0, "create a link");
 }
 
-void reset_machine(const char *description) {
+/* Every start counts as a reboot, as it does for /tmp. */
+static void write_boot_id(uint32_t seed) {
+  char text[40];
+  uint64_t bits = mix_bits(seed);
+  snprintf(text, sizeof text, "%08x-0000-4000-8000-%012lx\n", seed, bits >> 16);
+  write_file("/proc/sys/kernel/random/boot_id", text);
+}
+
+void reset_machine(uint32_t seed, const char *description) {
   char address[INET_ADDRSTRLEN] = "";
   memset(system_names.nodename, 0, sizeof system_names.nodename);
   sscanf(description, "%15s %64[^\n]", address, system_names.nodename);
@@ -87,6 +96,8 @@ void reset_machine(const char *description) {
   hosts_changes = 0;
   write_file("/etc/hostname", system_names.nodename);
   write_file("/proc/self/maps", "\n");
+  write_file("/proc/uptime", "\n");
+  write_boot_id(seed);
   for (size_t i = 0; i < COUNT_OF(TEMPORARY_FOLDERS); i += 1) {
     const char *real = create_parents(TEMPORARY_FOLDERS[i]);
     remove_tree(real);
@@ -100,12 +111,14 @@ void set_hosts(const char *text) {
 }
 
 void refresh_invented_file(const char *path) {
-  if (strcmp(path, "/proc/self/maps") != 0) return;
+  bool is_uptime = strcmp(path, "/proc/uptime") == 0;
+  if (!is_uptime && strcmp(path, "/proc/self/maps") != 0) return;
   char *text;
   size_t length;
   FILE *output = open_memstream(&text, &length);
   require(output != NULL, "allocate memory");
-  print_mappings(output);
+  if (is_uptime) fprintf(output, "%.2f 0.00\n", (double)shared->now_nanos / SECOND);
+  else print_mappings(output);
   fclose(output);
   write_file(path, text);
   free(text);

@@ -15,11 +15,11 @@ extern int hosts_changes;
 void create_machine(void);
 
 /* Applies the REQUEST_BOOT payload and empties the temporary folders. */
-void reset_machine(const char *description);
+void reset_machine(uint32_t seed, const char *description);
 
 void set_hosts(const char *text);
 
-/* Updates a file that depends on the current process, before it is opened. */
+/* Updates a file that depends on the current process or the time, before it is opened. */
 void refresh_invented_file(const char *path);
 
 long on_uname(address_t names);
