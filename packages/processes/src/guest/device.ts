@@ -20,6 +20,9 @@ export const DEVICE = Symbol.for('barksim.device');
 /** The method of a socket's `_handle` that tells a device's program when the peer has received its output. */
 export const WHEN_ACKNOWLEDGED = Symbol.for('barksim.whenAcknowledged');
 
+/** The method of a socket's `_handle` that reports a failed connection, even if the socket is no longer reading. */
+export const WHEN_BROKEN = Symbol.for('barksim.whenBroken');
+
 /** The method of a socket's `_handle` that applies the timeouts which a real server has set on its own socket. */
 export const SET_TIMEOUTS = Symbol.for('barksim.setTimeouts');
 

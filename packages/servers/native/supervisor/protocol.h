@@ -116,7 +116,7 @@ struct request {
 enum record_kind {
   /* The server sent the payload on connection `value`. */
   RECORD_DATA,
-  /* The server won't send anything more on connection `value`. */
+  /* The server won't send anything more on connection `value`. The payload is "reset" if it has aborted it. */
   RECORD_CLOSED,
   /* The main process exited, and all others were killed. `value` is its waitpid status. */
   RECORD_EXITED,

@@ -103,6 +103,12 @@ export class Connection {
     else if (this.#waiting.length === 0) this.#socket.end();
   }
 
+  /** Closes the connection with a reset. Without `allowHalfOpen`, it's a normal close. */
+  abort(): void {
+    if (this.#socket.allowHalfOpen && !this.#socket.connecting) this.#socket.resetAndDestroy();
+    else this.close();
+  }
+
   /** Resets a connection that we have already half-closed, to tell a peer that keeps sending that nobody is reading. */
   reset(): void {
     const socket = this.#socket;
@@ -141,9 +147,13 @@ export function feedSession(socket: net.Socket, session: Session): void {
   socket.on('data', (bytes: Buffer) => session.onInput(bytes));
   // Errors need no handling, because a 'close' event always follows.
   socket.on('error', () => {});
-  if (socket.allowHalfOpen)
-    socket
-      .on('end', () => session.onEnd?.())
-      .on('error', ({ code = 'ECONNRESET' }: NodeJS.ErrnoException) => session.onReset?.(code));
   socket.on('close', () => session.onClose?.());
+  if (!socket.allowHalfOpen) return;
+  socket.on('error', ({ code = 'ECONNRESET' }: NodeJS.ErrnoException) => session.onReset?.(code));
+  socket.on('end', () => {
+    session.onEnd?.();
+    // Node.js has stopped reading, so it would only notice a reset at the next write.
+    const fail = (code: string): unknown => socket.destroy(Object.assign(new Error(code), { code }));
+    Reflect.get(socket, '_handle')?.[Symbol.for('barksim.whenBroken')](fail);
+  });
 }

@@ -155,9 +155,9 @@ export class ServerSockets {
         this.#server.actions.push({ type: 'await-ack', socket });
       },
       onTimeouts: (timeouts) => void this.#server.actions.push({ type: 'set-timeouts', socket, timeouts }),
-      onClose: () => {
+      onClose: (isAborted) => {
         session?.onClose?.();
-        this.#server.actions.push({ type: 'close', socket });
+        this.#server.actions.push({ type: isAborted ? 'abort' : 'close', socket });
       },
     };
   }

@@ -43,6 +43,8 @@ function dispatch(action: RelayAction): void {
       return connections.get(action.socket)?.setTimeouts(action.timeouts);
     case 'close':
       return connections.get(action.socket)?.close();
+    case 'abort':
+      return connections.get(action.socket)?.abort();
     case 'reset':
       return connections.get(action.socket)?.reset();
     case 'tick':

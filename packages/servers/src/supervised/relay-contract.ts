@@ -36,7 +36,7 @@ export type RelayAction =
   | { readonly type: 'listen' | 'receive'; readonly port: number }
   | { readonly type: 'connect'; readonly socket: number; readonly peer: Endpoint }
   | { readonly type: 'send'; readonly socket: number; readonly bytes: string }
-  | { readonly type: 'close' | 'reset'; readonly socket: number }
+  | { readonly type: 'close' | 'abort' | 'reset'; readonly socket: number }
   | { readonly type: 'set-timeouts'; readonly socket: number; readonly timeouts: TcpTimeouts }
   /** Asks for the input `acknowledged`, once the peer has everything that was sent on the socket. */
   | { readonly type: 'await-ack'; readonly socket: number }

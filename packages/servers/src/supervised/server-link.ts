@@ -25,7 +25,8 @@ export interface Receiver {
   /** Asks for a call to `ServerLink.acknowledge`, once the output so far has arrived. Default: it has. */
   onFilling?(connection: number): void;
   onTimeouts?(timeouts: TcpTimeouts): void;
-  onClose?(): void;
+  /** `isAborted` says whether the close sends a reset. */
+  onClose?(isAborted: boolean): void;
 }
 
 /** Observes the bytes on one connection before they are delivered. */
@@ -239,10 +240,10 @@ export class ServerLink {
     for (const { connection, peer } of connects) this.#receivers.set(connection, this.#connectOut(connection, peer));
     for (const { connection, ...timeouts } of reply.timeouts ?? [])
       this.#receivers.get(connection)?.onTimeouts?.(timeouts);
-    for (const { connection, bytes, isClosed } of outputs) {
+    for (const { connection, bytes, isClosed, isAborted = false } of outputs) {
       const receiver = this.#receivers.get(connection);
       if (bytes !== '') receiver?.onData(bytes, connection);
-      if (isClosed && this.#receivers.delete(connection)) receiver!.onClose?.();
+      if (isClosed && this.#receivers.delete(connection)) receiver!.onClose?.(isAborted);
     }
     for (const connection of reply.filling ?? []) {
       const receiver = this.#receivers.get(connection);

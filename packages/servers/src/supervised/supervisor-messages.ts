@@ -121,6 +121,8 @@ export interface ServerOutput {
   readonly connection: number;
   bytes: string;
   isClosed: boolean;
+  /** Whether the close sends a reset, and discards the bytes that haven't left yet. */
+  isAborted?: true;
 }
 
 export interface ServerExit {
@@ -269,7 +271,7 @@ export function readRecord(record: string): SupervisorRecord {
 /** Adds a record to the reply. Ignores records that are only supervisor diagnostics. */
 export function addRecord(reply: ServerReply, { kind, value, bytes }: SupervisorRecord, readLog: () => string): void {
   if (kind === 'data') outputOf(reply, value).bytes += bytes;
-  else if (kind === 'closed') outputOf(reply, value).isClosed = true;
+  else if (kind === 'closed') Object.assign(outputOf(reply, value), { isClosed: true }, bytes && { isAborted: true });
   else if (kind === 'done') reply.wakeMicros = value < 0 ? null : value - UPTIME_MICROS;
   else if (kind === 'synced') reply.hasSynced = true;
   else if (kind === 'resets') reply.resets = true;
@@ -293,10 +295,11 @@ export function addRecord(reply: ServerReply, { kind, value, bytes }: Supervisor
 export function joinReplies(parts: readonly ServerReply[]): ServerReply {
   const joined: ServerReply & Record<string, any> = { outputs: [], wakeMicros: null };
   for (const { outputs, fileCall: _fileCall, ...fields } of parts) {
-    for (const { connection, bytes, isClosed } of outputs) {
+    for (const { connection, bytes, isClosed, isAborted } of outputs) {
       const output = outputOf(joined, connection);
       output.bytes += bytes;
       output.isClosed ||= isClosed;
+      if (isAborted) output.isAborted = true;
     }
     // Lists and lines of output add up. For the other fields, the last part counts.
     for (const [name, value] of Object.entries(fields)) joined[name] = joined[name]?.concat?.(value) ?? value;

@@ -88,7 +88,7 @@ it.each<[string, Fault, number]>([
   expect((await run(scenarioOf('race', race, [fault]))).violations[0]?.seen).toContain(`exits with code ${code}`);
 });
 
-it('delivers a reply after a half-close, and fails writes to a peer that is gone', async () => {
+it('delivers a reply after a half-close, resets an aborted connection, and fails writes to a peer that is gone', async () => {
   const source = new URL('connection-ends.py', import.meta.url);
   const scenario = defineScenario({
     name: 'ends',
@@ -101,6 +101,22 @@ it('delivers a reply after a half-close, and fails writes to a peer that is gone
   const [{ seen, atMicros } = {}] = (await run(scenario)).violations;
   expect(seen).toContain('client exits with code 5');
   expect(atMicros).toBeGreaterThan(4 * SECOND);
+});
+
+it('ends a wait for a wall-clock time when that clock says so, even after a step back', async () => {
+  const source = `import ctypes, socket, sys, time
+listener = socket.create_server(('', 7000))
+started = time.monotonic()
+deadline = (ctypes.c_long * 2)(int(time.time()) + 3, 0)
+ctypes.CDLL(None).clock_nanosleep(time.CLOCK_REALTIME, 1, deadline, None)
+sys.exit(5 if time.time() >= deadline[0] and time.monotonic() - started > 7 else 6)`;
+  const scenario = defineScenario({
+    name: 'wall',
+    nodes: { server: linuxServer({ command: '/usr/bin/python3', args: ['-S', '-c', source], port: 7000 }) },
+    faults: [{ kind: 'clock-step', nodes: ['server'], stepMicros: -5 * SECOND, at: SECOND }],
+    duration: '10s',
+  });
+  expect((await run(scenario)).violations[0]?.seen).toContain('exits with code 5');
 });
 
 it.each<[string, string, string, number, Fault[]?]>([

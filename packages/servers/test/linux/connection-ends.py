@@ -1,5 +1,6 @@
 """A TCP client and server. The client exits with 5 if connections close the way they do on Linux."""
 import socket
+import struct
 import sys
 import time
 
@@ -10,19 +11,34 @@ if sys.argv[1] == 'server':
     time.sleep(0.1)
     first.send(request)
     listener.accept()[0].close()
-    third = listener.accept()[0]
+    for is_lingering in (False, True):
+        aborted = listener.accept()[0]
+        time.sleep(0.05)
+        if is_lingering:
+            aborted.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack('ii', 1, 0))
+        aborted.close()
+    last = listener.accept()[0]
     time.sleep(100)
 
 
-def sends_forever():
+def send_until_error():
+    """Returns the number of successful writes, and the type of the error."""
     connection = socket.create_connection(('server', 7000))
-    try:
-        for _ in range(15):
-            time.sleep(0.3)
+    for count in range(15):
+        time.sleep(0.3)
+        try:
             connection.send(b'x')
+        except ConnectionError as error:
+            return count, type(error)
+
+
+def is_reset(request):
+    connection = socket.create_connection(('server', 7000))
+    connection.send(request)
+    try:
+        connection.recv(9)
+    except ConnectionResetError:
         return True
-    except ConnectionError:
-        return False
 
 
 time.sleep(0.1)
@@ -30,6 +46,8 @@ first = socket.create_connection(('server', 7000))
 first.send(b'late')
 first.shutdown(socket.SHUT_WR)
 assert first.recv(9) == b'late'
-assert not sends_forever(), 'after a close'
-assert not sends_forever(), 'after a reboot'
+assert send_until_error() == (1, BrokenPipeError), 'after a close'
+assert is_reset(b'unread'), 'a close with unread input'
+assert is_reset(b''), 'a close that lingers for 0 seconds'
+assert send_until_error()[1] is ConnectionResetError, 'after a reboot'
 sys.exit(5)

@@ -1,6 +1,6 @@
 /** The handle for a TCP or Unix socket connection. */
 import { errnoOf } from '../../errors/system-error.ts';
-import { SET_TIMEOUTS, WHEN_ACKNOWLEDGED } from '../../guest/device.ts';
+import { SET_TIMEOUTS, WHEN_ACKNOWLEDGED, WHEN_BROKEN } from '../../guest/device.ts';
 import type { AcceptListener, SocketListener } from '../../guest/guest-listener.ts';
 import type { Guest, GuestHandle } from '../../guest/guest.ts';
 import { IPV6_PREFIX } from '../../guest/host-names.ts';
@@ -28,6 +28,7 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
   /** `EOF` or an error code, to be delivered after all buffered data. */
   #lastRead: string | undefined = undefined;
   #hasReadAll = false;
+  #onBroken: ((code: string) => void) | undefined = undefined;
   /** The buffer to read into, if the program provided one. */
   #userBuffer: Uint8Array | undefined = undefined;
   #typeOfService = 0;
@@ -74,6 +75,7 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
         if (this.#connectRequest !== undefined) return this.#completeConnect(errnoOf(code));
         this.#completeRequests(errnoOf(code));
         this.#endReading(code);
+        this.#onBroken?.(code);
       },
     };
   }
@@ -229,6 +231,12 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
   [WHEN_ACKNOWLEDGED](callBack: () => void): void {
     if (this.#connection === undefined) callBack();
     else this.#connection.whenAcknowledged(callBack);
+  }
+
+  /** Only for barksim's own servers, after the peer's end. */
+  [WHEN_BROKEN](callBack: (code: string) => void): void {
+    if (this.#lastRead === 'EOF') this.#onBroken = callBack;
+    else callBack(this.#lastRead!);
   }
 
   /** Only for barksim's own servers. */

@@ -63,7 +63,7 @@ static long read_socket(struct file *file, void *bytes, size_t length, int flags
   struct socket *socket = (struct socket *)file;
   if (socket->is_datagram) return -EAGAIN;
   socket->reader_id = current->process->id;
-  if (socket->error != 0 && unread_bytes_of(file) == 0) return -take_error(socket);
+  if (socket->error != 0 && socket->error != EPIPE && unread_bytes_of(file) == 0) return -take_error(socket);
   if (socket->state == FRESH || socket->state == LISTENING) return -ENOTCONN;
   return read_stream(file, bytes, length, flags);
 }
@@ -114,10 +114,17 @@ static void stop_listening(struct socket *listener) {
   listener->stream.file.input_edges += 1;
 }
 
+/* A close sends a reset if input is unread (RFC 2525, section 2.17), or if SO_LINGER has a time of 0. */
+static bool is_aborted_by_close(struct socket *socket) {
+  if (socket->connection == NO_CONNECTION || socket->stream.has_output_ended) return false;
+  return unread_bytes_of(&socket->stream.file) > 0 || (socket->linger.l_onoff && socket->linger.l_linger == 0);
+}
+
 static void close_socket(struct file *file) {
   struct socket *socket = (struct socket *)file;
   stop_listening(socket);
-  shut_output(socket);
+  if (is_aborted_by_close(socket)) reply_with(RECORD_CLOSED, socket->connection, "reset", strlen("reset"));
+  else shut_output(socket);
   drop_datagrams(socket);
   close_stream(file);
   REMOVE(sockets, socket);
@@ -525,6 +532,8 @@ void acknowledge_output(int connection) {
 void close_connection(int connection, int error) {
   struct socket *socket = find_connection(connection);
   if (socket == NULL) return;
+  /* Linux reports a reset that follows the peer's close as EPIPE. See `tcp_reset` in tcp_input.c. */
+  if (error == ECONNRESET && socket->stream.has_input_ended) error = EPIPE;
   if (error != 0) break_connection(socket, error);
   else if (socket->state == CONNECTING) break_connection(socket, ECONNREFUSED);
   else end_input(&socket->stream);
