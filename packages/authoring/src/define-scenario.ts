@@ -186,7 +186,7 @@ function findUntried(definition: Definition, coverage: Counts): string | undefin
   const profiled = isProfiled
     ? { allowed, profile: definition.profile, targets: definition.targetsIn(plan) }
     : undefined;
-  return describeUntried(allowed, cluster.faultTargets(allowed.on), profiled, coverage);
+  return describeUntried(allowed, cluster, profiled, coverage);
 }
 
 function learn(definition: Definition, scenario: Scenario, hasFaults: boolean): void {

@@ -72,13 +72,14 @@ export function exploreScope(
   const { servers } = cluster.faultTargets(faults.on);
   // Most programs stop on a disk error, so a `call-fault` only causes one if the scenario survives a kill.
   const hasCallFaults = faults.allows('call-fault') && faults.allowsKills;
-  const diskErrors = DISK_ERRORS.filter((kind) => hasCallFaults || faults.allows(kind));
+  const crashes = faults.allows('crash') && faults.allowsOutages ? 1 : 0;
+  const diskErrors = faults.allowsOutages ? DISK_ERRORS.filter((kind) => hasCallFaults || faults.allows(kind)) : [];
   const tried: readonly string[] = [...diskErrors, ...SLOW_DISKS];
   const isIgnored = (kind: string): boolean => findFaultDefinition(kind)?.family === 'disks' && !tried.includes(kind);
   return {
     ignored: [...new Set([...faults.namedKinds, ...faults.fixed.map(({ kind }) => kind)])].filter(isIgnored),
     plan: { settings, nodeCounts, faults: [], isExplored: true },
-    bounds: { crashes: faults.allows('crash') ? 1 : 0, errors: Math.min(diskErrors.length, 1), ...bounds },
+    bounds: { crashes, errors: Math.min(diskErrors.length, 1), ...bounds },
     ...(diskErrors.length > 0 && { diskErrors }),
     hasAtomicFirstBoot: faults.hasAtomicFirstBoot,
     servers,

@@ -78,6 +78,14 @@ describe('by default, a state machine', () => {
     }
   });
 
+  it('gets clocks that drift apart as fast as its bound allows', () => {
+    const plans = drawPlans(scenarioOf({ faults: { atMost: { clockDriftPpm: 200 } } }));
+    const rates = plans.map((faults) =>
+      faults.flatMap((fault) => (fault.kind === 'clock-drift' && fault.at === 0 ? [fault.driftPpm] : [])),
+    );
+    expect(rates).toContainEqual([200, -200]);
+  });
+
   it('gets one lasting partition at a time in a calm run', () => {
     const calmRuns = drawPlans(scenarioOf({ duration: '10s' })).filter((_, seed) => seed % 6 === 5);
     const series = calmRuns.map((faults) =>
@@ -226,6 +234,7 @@ it.each<[Options, string]>([
   [{}, 'a server that never returns (set `faults.atMost.lost`)'],
   [{ faults: { orderedMessages: true } }, 'reordering, very late messages (`orderedMessages` is set)'],
   [{ faults: { except: ['duplication'] } }, 'duplicates (excluded in `faults`)'],
+  [{ nodes: { server: onWallClock, backup: onWallClock }, faults: { on: ['server'] } }, 'crashes of backup (not in'],
   [{ faults: ['crash'] }, 'power losses (run more seeds); kills, pauses,'],
 ])('a pass with %o says what it did not try: %s', (options, expected) => {
   const scenario = scenarioOf(options);

@@ -199,6 +199,11 @@ describe.each([
   it('is spared if the scenario declares it atomic', () => {
     expect(exploreWith(true).end).toBe('complete');
   });
+
+  it('is spared if no server may be down', () => {
+    const faults = { kinds, atMost: { impaired: 0 } };
+    expect(explore(defineScenario({ name: 'store', nodes: { store }, faults, checks })).end).toBe('complete');
+  });
 });
 
 it('refuses to skip progress() silently', () => {

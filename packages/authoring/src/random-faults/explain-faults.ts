@@ -7,6 +7,7 @@ import {
   type Fault,
   type FaultKind,
 } from '@barksim/sim-core';
+import type { Cluster } from '../cluster.ts';
 import { DEFAULT_FAULTS } from './default-faults.ts';
 import type { FaultPlan } from './fault-plan.ts';
 import { explainFutility, isMeaningful, type ProfiledScenario } from './fault-uses.ts';
@@ -26,19 +27,25 @@ const SUGGESTED = { skewMillis: 250, driftPpm: 200 };
 /** `profiled` is undefined if the scenario hasn't had a profiling run. */
 export function describeUntried(
   allowed: FaultPlan,
-  nodes: Parameters<typeof isMeaningful>[1],
+  cluster: Cluster,
   profiled: ProfiledScenario | undefined,
   coverage: Counts,
 ): string | undefined {
+  const nodes = cluster.faultTargets(allowed.on);
   const wasTried = (kind: string): boolean => `effect/${kind}` in coverage || `call-fault/${kind}` in coverage;
   const wordsByReason = new Map<string, string[]>();
   const add = (reason: string, words: string) =>
     wordsByReason.set(reason, [...(wordsByReason.get(reason) ?? []), words]);
   for (const { kind, words } of DEFAULT_FAULTS) {
     if (words === undefined || wasTried(kind) || !isMeaningful(kind, nodes)) continue;
-    const isVetoed = allowed.limitsImpairment && `unfired/${kind}` in coverage;
-    add(isVetoed ? 'limited by `faults.atMost`' : explainUntried(kind, allowed, profiled), words);
+    const isVetoed = allowed.impairmentOption !== undefined && `unfired/${kind}` in coverage;
+    add(
+      isVetoed ? `limited by \`faults.${allowed.impairmentOption}\`` : explainUntried(kind, allowed, profiled),
+      words,
+    );
   }
+  const spared = (cluster.serverGroups ?? []).filter((group) => allowed.on?.includes(group) === false);
+  if (spared.length > 0) add('not in `faults.on`', `crashes of ${spared.join(' or ')}`);
   const hasBrokenDisk = FAULT_DEFINITIONS.some(({ kind, damagesDurable }) => damagesDurable === true && wasTried(kind));
   const usesDisks = (profiled?.profile.diskUsers.length ?? 0) > 0;
   if (usesDisks && !WRITE_ERRORS.some(wasTried)) add(explainIntactWrites(allowed, profiled!), 'failed writes');
@@ -58,7 +65,9 @@ function explainUntried(kind: FaultKind, allowed: FaultPlan, profiled: ProfiledS
 function explainIntactWrites(allowed: FaultPlan, profiled: ProfiledScenario): string {
   const { groups, ownServers } = profiled.targets;
   const isOwn = profiled.profile.diskUsers.some((group) => groups[group]?.some((id) => ownServers.includes(id)));
-  return isOwn ? explainUntried('call-fault', allowed, profiled) : 'they apply to none of your programs';
+  if (!isOwn) return 'they apply to none of your programs';
+  const writesNothing = allowed.draws('call-fault') && profiled.profile.calls.every(({ medium }) => medium !== 'file');
+  return writesNothing ? 'no node writes anything' : explainUntried('call-fault', allowed, profiled);
 }
 
 /** Describes each assumption that would rule out a shrunk run, and the line that declares it. */

@@ -57,6 +57,8 @@ export class FaultPlan {
   /** Whether the scenario has a `faults` option that says more than the default. */
   readonly hasOptions: boolean;
   readonly clockLimits: ClockLimits;
+  /** The option that may limit how many servers are down, paused or cut off at the same time, if any. */
+  readonly impairmentOption: 'atMost' | 'budget' | undefined;
   /** The kinds to draw. Undefined means all kinds. */
   readonly #named: readonly FaultKind[] | undefined;
   readonly #except: readonly FaultKind[];
@@ -90,6 +92,7 @@ export class FaultPlan {
     this.#except = atMost.lost === 0 ? [...except, 'lost-member'] : except;
     this.fixed = listed?.filter((kind) => typeof kind === 'object') ?? [];
     this.#limits = atMost;
+    this.impairmentOption = findImpairmentOption(options);
     const { clockSkew, clockDriftPpm } = atMost;
     const skewMicros = clockSkew === undefined ? undefined : parseMicros(clockSkew === 0 ? '0s' : clockSkew);
     this.clockLimits = { skewMicros, driftPpm: clockDriftPpm };
@@ -107,9 +110,9 @@ export class FaultPlan {
     return this.#extension()?.steering;
   }
 
-  /** Whether `atMost` limits how many servers may be down, paused or cut off at the same time. */
-  get limitsImpairment(): boolean {
-    return this.#limits.impaired !== undefined;
+  /** Whether `atMost` allows a server to be down. */
+  get allowsOutages(): boolean {
+    return this.#limits.impaired !== 0;
   }
 
   get limitsClocks(): boolean {
@@ -256,6 +259,11 @@ export class FaultPlan {
     const isNamed = this.#named?.some(damagesDisks) === true;
     return this.#limits.damaged ?? (isNamed ? (servers.length - 1) >> 1 : 0);
   }
+}
+
+function findImpairmentOption({ atMost, budget }: FaultOptions): FaultPlan['impairmentOption'] {
+  if (atMost?.impaired !== undefined) return 'atMost';
+  return typeof budget === 'function' || budget?.limits.some((limit) => 'mostImpaired' in limit) ? 'budget' : undefined;
 }
 
 function needsKinds(option: string): ContractError {

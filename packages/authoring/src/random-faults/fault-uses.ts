@@ -60,7 +60,7 @@ export function explainFutility(kind: FaultKind, scenario: ProfiledScenario): st
   if (allowed.limitsClocks && kind === 'clock-jitter') return 'clock errors are bounded';
   if (kind === 'clock-step' && allowed.clockLimits.skewMicros === 0) return '`clockSkew` is 0';
   if (kind === 'clock-drift' && allowed.clockLimits.driftPpm === 0) return '`clockDriftPpm` is 0';
-  if (kind === 'clock-reset' && !allowed.allows('crash')) return 'they need `crash`';
+  if (kind === 'clock-reset' && !(allowed.allows('crash') && allowed.allowsOutages)) return 'they need `crash`';
   return listTargets(definition, scenario).length > 0 ? undefined : 'they apply to none of your programs';
 }
 

@@ -1,6 +1,6 @@
 /** Generators for clock faults. */
-import { formatDuration, MILLISECOND, SECOND, type Micros, type RandomStream } from '@barksim/sim-core';
-import { drawNodes, type FaultDrawing } from './drawing.ts';
+import { formatDuration, MILLISECOND, SECOND, type Fault, type Micros, type RandomStream } from '@barksim/sim-core';
+import { allNodes, drawNodes, type FaultDrawing } from './drawing.ts';
 import type { Generators } from './generator.ts';
 
 const MAX_DRIFT_PPM = 450_000;
@@ -10,14 +10,18 @@ export const MAX_STEP_MICROS: Micros = 30 * SECOND;
 export const CLOCKS: Generators = {
   'clock-drift': {
     frequency: 'often',
-    drawFields(drawing) {
-      const { random, cluster } = drawing;
-      if (cluster.maxDriftPpm === undefined && random.chance(180_000))
-        return { nodes: drawNodes(drawing), driftPpm: STOPPED_PPM, clock: drawClock(drawing) };
-      const driftPpm = drawUpTo(random, cluster.maxDriftPpm ?? MAX_DRIFT_PPM);
+    draw(drawing) {
+      const { random, cluster, at } = drawing;
+      const { maxDriftPpm, endMicros } = cluster;
+      if (maxDriftPpm === undefined && random.chance(180_000)) {
+        const stopped = { nodes: drawNodes(drawing), driftPpm: STOPPED_PPM, clock: drawClock(drawing) };
+        return [{ kind: 'clock-drift', ...stopped, at, until: drawing.until }];
+      }
+      if (maxDriftPpm !== undefined && random.chance(150_000)) return drawOppositeDrifts(drawing, maxDriftPpm);
+      const driftPpm = drawUpTo(random, maxDriftPpm ?? MAX_DRIFT_PPM);
       // Drift takes time to add up.
-      const until = random.chance(500_000) ? cluster.endMicros : drawing.until;
-      return { nodes: drawNodes(drawing), driftPpm, until };
+      const until = random.chance(500_000) ? endMicros : drawing.until;
+      return [{ kind: 'clock-drift', nodes: drawNodes(drawing), driftPpm, at, until }];
     },
   },
   'clock-jitter': {
@@ -70,4 +74,17 @@ function drawUpTo(random: RandomStream, bound: number): number {
 function drawClock({ random, cluster }: FaultDrawing): 'both' | 'wall' | 'monotonic' {
   const clock = random.pick(['both', 'both', 'wall', 'monotonic'] as const);
   return cluster.trustsMonotonicClocks ? 'wall' : clock;
+}
+
+/** Runs one clock as fast as the bound allows and the others as slowly, or the reverse. That's a lease's worst case. */
+function drawOppositeDrifts({ random, cluster }: FaultDrawing, maxDriftPpm: number): Fault[] {
+  const nodes = cluster.sparesClients === true ? cluster.servers : allNodes(cluster);
+  const odd = random.pick(nodes);
+  const driftPpm = random.pick([maxDriftPpm, -maxDriftPpm]);
+  const window = { kind: 'clock-drift', at: 0, until: cluster.endMicros } as const;
+  const others = nodes.filter((node) => node !== odd);
+  return [
+    { ...window, nodes: [odd], driftPpm },
+    ...(others.length > 0 ? [{ ...window, nodes: others, driftPpm: -driftPpm }] : []),
+  ];
 }

@@ -87,7 +87,11 @@ function drawShapedPairs(drawing: FaultDrawing): [NodeId, NodeId][] {
 }
 
 function drawAnyPairs(drawing: FaultDrawing): [Target, Target][] {
-  return Array.from({ length: drawing.random.int(1, 4) }, () => [drawNode(drawing), drawServerId(drawing)]);
+  return Array.from({ length: drawing.random.int(1, 4) }, () => {
+    const node = drawNode(drawing);
+    const server = drawServerId(drawing);
+    return [node === server ? (server + 1) % drawing.cluster.nodeCount : node, server];
+  });
 }
 
 /** Picks the options common to all partitions. Some partitions heal link by link, starting halfway to `until`. */
