@@ -1,8 +1,8 @@
 /** Checks operations that start after the last fault. They may only fail because of their path, as with `ENOENT`. */
-import type { FileOperation } from '@barksim/barkfs-nodes/barkfs';
+import type { ChunkHandle, FileOperation } from '@barksim/barkfs-nodes/barkfs';
 import type { Micros } from '@barksim/authoring';
 import type { OperationRecord } from '@barksim/authoring/protocols';
-import { possibleFiles } from './models/file-names.ts';
+import { oldestLocationMicros, possibleFiles } from './models/file-names.ts';
 import { isNamespaceError } from './models/namespace-model.ts';
 import { faultsExplainDataLoss } from './models/unavailable-chunks.ts';
 import { chunkOf, type ObserverContext } from './observer-context.ts';
@@ -47,9 +47,10 @@ function mayUseHealedChunk(context: ObserverContext, record: OperationRecord): b
   const handles = possibleFiles(state.fileNames, record, options)
     .flatMap(({ fileId }) => state.metadata.files.get(fileId)?.chunks ?? [])
     .flatMap((handle) => [handle, chunkOf(context, handle)?.origin?.source]);
-  // A chunk that has been removed may have belonged to the file when the operation started.
+  // A chunk that has just been removed may have belonged to the file.
+  const wasJustRemoved = (handle: ChunkHandle): boolean =>
+    (state.removedChunks.get(handle) ?? -Infinity) >= oldestLocationMicros(record, options);
   return [...state.ledgers].some(
-    ([handle, { hasReplayedCorrupt }]) =>
-      hasReplayedCorrupt && (handles.includes(handle) || chunkOf(context, handle) === undefined),
+    ([handle, { hasReplayedCorrupt }]) => hasReplayedCorrupt && (handles.includes(handle) || wasJustRemoved(handle)),
   );
 }
