@@ -186,7 +186,8 @@ function findUntried(definition: Definition, coverage: Counts): string | undefin
   const profiled = isProfiled
     ? { allowed, profile: definition.profile, targets: definition.targetsIn(plan) }
     : undefined;
-  return describeUntried(allowed, cluster, profiled, coverage);
+  const described = { nodes: cluster.faultTargets(allowed.on), serverGroups: cluster.serverGroups };
+  return describeUntried(allowed, described, profiled, coverage);
 }
 
 function learn(definition: Definition, scenario: Scenario, hasFaults: boolean): void {

@@ -247,7 +247,7 @@ it.each<[Options['faults'], string]>([
   [['crash', 'kill'], 'failed writes (not in `faults`)'],
   [{ atomicFirstBoot: true }, 'faults in a first boot (excluded in `faults`)'],
   [{ budget: { limits: [], allows: () => false } }, 'some faults in a first boot (limited by `faults.budget`)'],
-])('a store that passes with %o hears what its disk was spared: %s', (faults, expected) => {
+])('a pass with %o lists the disk faults that it did not try: %s', (faults, expected) => {
   const store = pinger(({ disk }) => {
     disk.cell('ticks').write(1);
     return 0;

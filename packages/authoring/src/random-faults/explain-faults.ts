@@ -7,7 +7,6 @@ import {
   type Fault,
   type FaultKind,
 } from '@barksim/sim-core';
-import type { Cluster } from '../cluster.ts';
 import { DEFAULT_FAULTS } from './default-faults.ts';
 import type { FaultPlan } from './fault-plan.ts';
 import { explainFutility, isMeaningful, type ProfiledScenario } from './fault-uses.ts';
@@ -16,6 +15,12 @@ import { explainFutility, isMeaningful, type ProfiledScenario } from './fault-us
 interface Assumption {
   readonly words: string;
   readonly option: string;
+}
+
+interface DescribedCluster {
+  readonly nodes: Parameters<typeof isMeaningful>[1];
+  /** The groups that are neither clients nor stubs, whether or not `faults.on` lists them. */
+  readonly serverGroups: readonly string[] | undefined;
 }
 
 const ORDERED: Assumption = { words: 'messages arrive in order', option: 'orderedMessages: true' };
@@ -27,30 +32,27 @@ const SUGGESTED = { skewMillis: 250, driftPpm: 200 };
 /** `profiled` is undefined if the scenario hasn't had a profiling run. */
 export function describeUntried(
   allowed: FaultPlan,
-  cluster: Cluster,
+  { nodes, serverGroups = [] }: DescribedCluster,
   profiled: ProfiledScenario | undefined,
   coverage: Counts,
 ): string | undefined {
-  const nodes = cluster.faultTargets(allowed.on);
   const wasTried = (kind: string): boolean => `effect/${kind}` in coverage || `call-fault/${kind}` in coverage;
   const wordsByReason = new Map<string, string[]>();
   const add = (reason: string, words: string) =>
     wordsByReason.set(reason, [...(wordsByReason.get(reason) ?? []), words]);
+  const limited = `limited by \`faults.${allowed.limitOption}\``;
   for (const { kind, words } of DEFAULT_FAULTS) {
     if (words === undefined || wasTried(kind) || !isMeaningful(kind, nodes)) continue;
-    const isVetoed = allowed.impairmentOption !== undefined && `unfired/${kind}` in coverage;
-    add(
-      isVetoed ? `limited by \`faults.${allowed.impairmentOption}\`` : explainUntried(kind, allowed, profiled),
-      words,
-    );
+    const isVetoed = allowed.limitOption !== undefined && `unfired/${kind}` in coverage;
+    add(isVetoed ? limited : explainUntried(kind, allowed, profiled), words);
   }
-  const spared = (cluster.serverGroups ?? []).filter((group) => allowed.on?.includes(group) === false);
+  const spared = serverGroups.filter((group) => allowed.on?.includes(group) === false);
   if (spared.length > 0) add('not in `faults.on`', `crashes of ${spared.join(' or ')}`);
   const hasBrokenDisk = FAULT_DEFINITIONS.some(({ kind, damagesDurable }) => damagesDurable === true && wasTried(kind));
   const usesDisks = (profiled?.profile.diskUsers.length ?? 0) > 0;
   if (usesDisks && !WRITE_ERRORS.some(wasTried)) add(explainIntactWrites(allowed, profiled!), 'failed writes');
   if (usesDisks && allowed.hasAtomicFirstBoot) add('excluded in `faults`', 'faults in a first boot');
-  if ('fault/vetoed-at-boot' in coverage) add('limited by `faults.budget`', 'some faults in a first boot');
+  if ('fault/vetoed-at-boot' in coverage) add(limited, 'some faults in a first boot');
   if (usesDisks && !hasBrokenDisk) add('opt-in', 'broken disks');
   const parts = [...wordsByReason].map(([reason, words]) => `${words.join(', ')} (${reason})`);
   return parts.length === 0 ? undefined : parts.join('; ');

@@ -57,8 +57,8 @@ export class FaultPlan {
   /** Whether the scenario has a `faults` option that says more than the default. */
   readonly hasOptions: boolean;
   readonly clockLimits: ClockLimits;
-  /** The option that may limit how many servers are down, paused or cut off at the same time, if any. */
-  readonly impairmentOption: 'atMost' | 'budget' | undefined;
+  /** The option that may veto a fault, such as one that takes down too many servers, if any. */
+  readonly limitOption: 'atMost' | 'budget' | undefined;
   /** The kinds to draw. Undefined means all kinds. */
   readonly #named: readonly FaultKind[] | undefined;
   readonly #except: readonly FaultKind[];
@@ -92,7 +92,10 @@ export class FaultPlan {
     this.#except = atMost.lost === 0 ? [...except, 'lost-member'] : except;
     this.fixed = listed?.filter((kind) => typeof kind === 'object') ?? [];
     this.#limits = atMost;
-    this.impairmentOption = findImpairmentOption(options);
+    if (options.budget !== undefined && atMost.impaired !== undefined)
+      throw new ContractError('`faults.budget` replaces `faults.atMost.impaired`: use `mostImpaired` in its `limits`');
+    if (options.budget !== undefined) this.limitOption = 'budget';
+    else this.limitOption = atMost.impaired === undefined ? undefined : 'atMost';
     const { clockSkew, clockDriftPpm } = atMost;
     const skewMicros = clockSkew === undefined ? undefined : parseMicros(clockSkew === 0 ? '0s' : clockSkew);
     this.clockLimits = { skewMicros, driftPpm: clockDriftPpm };
@@ -259,11 +262,6 @@ export class FaultPlan {
     const isNamed = this.#named?.some(damagesDisks) === true;
     return this.#limits.damaged ?? (isNamed ? (servers.length - 1) >> 1 : 0);
   }
-}
-
-function findImpairmentOption({ atMost, budget }: FaultOptions): FaultPlan['impairmentOption'] {
-  if (atMost?.impaired !== undefined) return 'atMost';
-  return typeof budget === 'function' || budget?.limits.some((limit) => 'mostImpaired' in limit) ? 'budget' : undefined;
 }
 
 function needsKinds(option: string): ContractError {

@@ -90,7 +90,8 @@ function drawAnyPairs(drawing: FaultDrawing): [Target, Target][] {
   return Array.from({ length: drawing.random.int(1, 4) }, () => {
     const node = drawNode(drawing);
     const server = drawServerId(drawing);
-    return [node === server ? (server + 1) % drawing.cluster.nodeCount : node, server];
+    const { servers } = drawing.cluster;
+    return [node === server ? servers[(servers.indexOf(server) + 1) % servers.length]! : node, server];
   });
 }
 

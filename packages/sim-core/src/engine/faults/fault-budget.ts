@@ -24,7 +24,8 @@ export interface FaultBudget<F extends AnyFault = AnyFault> {
   losesLastCopy?(view: WorldView, damaged: readonly NodeId[]): boolean;
   /**
    * Whether this fault may start now. Targets such as `leader` are already resolved to node ids. For a fault with
-   * `fromBoot`, nodes may still be down and have no state. Default: always.
+   * `fromBoot`, nodes may still be down and have no state. A `call-fault` can also crash, kill or pause its node,
+   * so check its `action` if you refuse those. Default: always.
    */
   allows?(view: WorldView, fault: F): boolean;
 }

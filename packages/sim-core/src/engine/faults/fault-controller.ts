@@ -146,6 +146,7 @@ export class FaultController {
       throw new ContractError(
         `\`faults.budget\` threw ${String(error)} for a fault in a first boot, when nodes may have no state yet: ` +
           'check `fault.fromBoot` first, or declare `faults: { atomicFirstBoot: true }`',
+        { cause: error },
       );
     }
   }
