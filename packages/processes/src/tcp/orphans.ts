@@ -7,10 +7,12 @@ import { USUAL_SEGMENT_BYTES, type Segment } from './segment.ts';
 import { TcpStack, type TcpTimers } from './tcp-stack.ts';
 
 /** Hands a process's connections to the kernel. */
-export function orphanConnections({ connections, owner }: TcpStack, host: Host): void {
+export function orphanConnections(tcp: TcpStack, host: Host): void {
+  const { connections, owner } = tcp;
   const { kernel } = host.probe as RuntimeProbe;
   for (const connection of connections)
     connection.orphan((kernel.memory ??= createStack(host, owner.options)) as TcpStack);
+  for (const [to, reset] of tcp.takeBacklogResets()) host.send(to, reset);
 }
 
 /** Passes a segment to the orphan that it belongs to. Returns false if there is none. */

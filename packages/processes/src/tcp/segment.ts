@@ -36,12 +36,14 @@ export interface Syn extends SegmentOf<'syn'> {
 export interface Reset extends SegmentOf<'rst'> {
   /** Whether the connection was refused because nothing is listening on the port. */
   readonly isRefused: boolean;
+  /** The number after the sender's last segment. Only set if some of its segments may still be on their way. */
+  readonly sequence?: number;
 }
 
 /** Acknowledges all segments numbered below `ack`. */
 export interface Ack extends SegmentOf<'ack' | 'syn-ack'> {
   readonly ack: number;
-  /** Set for a keepalive probe, which the receiver must acknowledge. */
+  /** Set for a keepalive probe or a challenge, which the receiver must acknowledge. */
   readonly isProbe?: true;
 }
 

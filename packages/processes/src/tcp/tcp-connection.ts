@@ -4,13 +4,13 @@
  * The model covers what a program can observe: bytes arrive in order but in arbitrary chunks, a slow reader causes
  * backpressure, and connections can be refused, be reset, half-close or time out. It leaves out:
  *
- * - Congestion control and RTT estimation. The window is fixed, and the retransmission timeout starts at 200 ms. These
- *   mechanisms only affect timing, which link faults vary anyway. Don't use this model to measure throughput.
+ * - Congestion control and RTT estimation. The window for new data is fixed, and the retransmission timeout starts at
+ *   200 ms. These mechanisms only affect timing, which link faults vary anyway. Don't measure throughput here.
  * - Selective acknowledgements. After a loss, the sender may also resend segments that have arrived.
  * - The advertised window. A receiver that isn't reading stops acknowledging new segments instead. This also stalls
  *   the sender, without the need for window probes.
- * - The handshake's final ACK, and the listen backlog. A process accepts on the first `syn`. Its code takes no virtual
- *   time, so a backlog could never fill up.
+ * - The handshake's final ACK, and a limit on the listen backlog. A process accepts on the first `syn`, unless it is
+ *   paused.
  * - TIME_WAIT. Connections have random ids, so stale segments can't reach a new connection. Ports never run out.
  * - A kernel that runs independently of the process. The process owns the TCP state until it ends (see `orphans.ts`),
  *   which keeps the model small. A paused process responds to keepalive probes, but doesn't acknowledge data.
@@ -27,6 +27,7 @@ import {
   type Address,
   type Data,
   type Port,
+  type Reset,
   type Segment,
   type Side,
 } from './segment.ts';
@@ -74,15 +75,15 @@ export interface Interceptor {
   /** Runs before the bytes are sent. */
   onWrite(bytes: string): void;
   /** Called when the timer set with `setInterceptorTimer` fires. */
-  onTimer(): void;
+  onTimer?(): void;
   /** Called when a connection attempt gets no reply. */
-  onConnectUnanswered(): void;
+  onConnectUnanswered?(): void;
   /** Called before `onError` if nothing is listening on the port. */
-  onRefused(): void;
+  onRefused?(): void;
   /** Called before `onError` when TCP gives up retransmitting. */
-  onGivenUp(): void;
+  onGivenUp?(): void;
   /** Called when the process closes the connection. */
-  onClose(): void;
+  onClose?(): void;
 }
 
 /** The socket options that decide how soon a connection gives up on a silent peer. Both are off by default. */
@@ -376,10 +377,7 @@ export class TcpConnection {
       case 'syn-ack':
         return this.#onSynAck();
       case 'rst':
-        // On Linux, a slow reader still receives the data that arrived before the reset.
-        if (this.#timers.has('read')) this.#deliver();
-        if (!this.isClosed) this.#fail(segment.isRefused ? 'ECONNREFUSED' : 'ECONNRESET');
-        return;
+        return this.#onReset(segment);
       case 'ack':
         this.#onAck(segment.ack, true);
         if (segment.isProbe === true && !this.isClosed) this.#sendAck();
@@ -399,6 +397,16 @@ export class TcpConnection {
     if (!this.isOpen) this.#fail('ECONNRESET');
   }
 
+  #onReset({ isRefused, sequence = 0 }: Reset): void {
+    let arrived = this.#expected;
+    while (this.#received.has(arrived)) arrived += 1;
+    // A reset that overtakes data only gets a challenge, and the peer then sends another (RFC 5961, section 3.2).
+    if (arrived < sequence) return this.#sendProbe();
+    // On Linux, a slow reader still receives the data that arrived before the reset.
+    if (this.#timers.has('read')) this.#deliver();
+    if (!this.isClosed) this.#fail(isRefused ? 'ECONNREFUSED' : 'ECONNRESET');
+  }
+
   #onSynAck(): void {
     if (this.isOpen) return;
     this.isOpen = true;
@@ -414,7 +422,8 @@ export class TcpConnection {
     this.#retries = 0;
     if (ack <= oldest.sequence) {
       this.#repeatedAcks += isPure ? 1 : 0;
-      if (this.#repeatedAcks === REPEATED_ACKS) this.#recover();
+      // During a recovery, our own copies cause repeated ACKs (RFC 6582, section 4).
+      if (isPure && this.#repeatedAcks === REPEATED_ACKS && oldest.sequence >= this.#recoverBelow) this.#recover();
       return;
     }
     for (const { bytes } of this.#inFlight.splice(0, ack - oldest.sequence)) this.#acknowledgedBytes += bytes.length;
@@ -525,6 +534,10 @@ export class TcpConnection {
     this.#send({ type: 'ack', ...this.#address, ack: this.#expected });
   }
 
+  #sendProbe(): void {
+    this.#send({ type: 'ack', ...this.#address, ack: this.#expected, isProbe: true });
+  }
+
   // Timers.
 
   onTimer(purpose: ConnectionTimer): void {
@@ -533,7 +546,7 @@ export class TcpConnection {
     else if (purpose === 'retransmit') this.#onRetransmitTimeout();
     else if (purpose === 'break') this.breakBothEnds();
     else if (purpose === 'keepalive') this.#onKeepAliveDue();
-    else if (purpose === 'call') this.interceptor?.onTimer();
+    else if (purpose === 'call') this.interceptor?.onTimer?.();
     else this.#onAckDue();
   }
 
@@ -559,7 +572,7 @@ export class TcpConnection {
       this.#startTimer('keepalive', delay);
     } else if (this.#keepAlive.takeProbe()) {
       this.#stack.noteProbing(this.#keepAlive.waitMicros);
-      this.#send({ type: 'ack', ...this.#address, ack: this.#expected, isProbe: true });
+      this.#sendProbe();
       this.#startTimer('keepalive', intervalMicros);
     } else {
       this.#send(this.#resetSegment);
@@ -568,7 +581,7 @@ export class TcpConnection {
   }
 
   #onConnectTimeout(): void {
-    this.interceptor?.onConnectUnanswered();
+    this.interceptor?.onConnectUnanswered?.();
     this.#connectRetries += 1;
     if (this.#connectRetries > MAX_CONNECT_RETRIES) this.#fail('ETIMEDOUT');
     else this.startConnecting();
@@ -576,12 +589,14 @@ export class TcpConnection {
 
   #onRetransmitTimeout(): void {
     this.#retries += 1;
+    // As on Linux, a user timeout replaces the limit on retries.
+    const hasUserTimeout = this.userTimeoutMicros < Infinity;
     // A paused peer's kernel would have acknowledged the data.
-    const isPeerPaused = this.userTimeoutMicros < Infinity && this.#stack.owner.probe.isPaused(this.endpoints.peer);
+    const isPeerPaused = hasUserTimeout && this.#stack.owner.probe.isPaused(this.endpoints.peer);
     this.#waitedMicros = isPeerPaused ? 0 : this.#waitedMicros + this.#timeoutMicros;
     const maxRetries = this.#isOrphan ? MAX_ORPHAN_RETRIES : MAX_RETRIES;
-    if (this.#retries > maxRetries || this.#waitedMicros >= this.userTimeoutMicros) {
-      this.interceptor?.onGivenUp();
+    if (hasUserTimeout ? this.#waitedMicros >= this.userTimeoutMicros : this.#retries > maxRetries) {
+      this.interceptor?.onGivenUp?.();
       this.#fail('ETIMEDOUT');
       return;
     }
@@ -635,7 +650,7 @@ export class TcpConnection {
   /** Aborts the connection. The peer gets an error unless the reset is lost. */
   reset(): void {
     if (this.isClosed) return;
-    this.#send(this.#resetSegment);
+    this.#send({ ...this.#resetSegment, ...(this.#inFlight.length > 0 && { sequence: this.#nextSequence }) });
     this.#forget();
   }
 
@@ -660,7 +675,7 @@ export class TcpConnection {
   }
 
   #fail(code: ConnectionError): void {
-    if (code === 'ECONNREFUSED') this.interceptor?.onRefused();
+    if (code === 'ECONNREFUSED') this.interceptor?.onRefused?.();
     this.#forget();
     this.#stack.owner.enter(() => this.events?.onError(code));
   }
@@ -685,7 +700,7 @@ export class TcpConnection {
     return { connection: this.endpoints.id, to: otherSide(this.endpoints.side), ...(attempt > 0 && { attempt }) };
   }
 
-  get #resetSegment(): Segment {
+  get #resetSegment(): Reset {
     return { type: 'rst', ...this.#address, isRefused: false };
   }
 

@@ -76,7 +76,7 @@ export class TcpStack {
   /** The longest that any connection has been prepared to probe a silent peer. */
   longestProbingMicros: Micros = 0;
   /** The first `syn` of each connection that the kernel has accepted while the process is paused. */
-  readonly #backlog = new Map<string, Syn>();
+  readonly #backlog = new Map<string, { readonly from: NodeId; readonly syn: Syn }>();
   readonly #listeners = new Map<Port, Listener>();
   readonly #connections = new Map<string, TcpConnection>();
   /** The peers of connections that sat idle for a long time and have since closed. */
@@ -154,7 +154,8 @@ export class TcpStack {
   }
 
   hasConnection(from: NodeId, segment: Segment): boolean {
-    return this.#connections.has(keyOf(from, segment));
+    const key = keyOf(from, segment);
+    return this.#connections.has(key) || this.#backlog.has(key);
   }
 
   /** Whether this process holds the other end of one of `peer`'s connections. */
@@ -163,6 +164,7 @@ export class TcpStack {
   }
 
   receive(from: NodeId, segment: Segment): void {
+    if (segment.type === 'syn') this.#backlog.delete(keyOf(from, segment));
     const connection = this.#connections.get(keyOf(from, segment));
     if (connection !== undefined) {
       connection.receive(segment);
@@ -191,8 +193,15 @@ export class TcpStack {
     const key = keyOf(from, syn);
     const connection = this.#connections.get(key);
     if (connection !== undefined) return connection.synAck;
-    if (!this.#backlog.has(key)) this.#backlog.set(key, syn);
-    return { type: 'syn-ack', ...replyAddressOf(this.#backlog.get(key)!), ack: 0 };
+    if (!this.#backlog.has(key)) this.#backlog.set(key, { from, syn });
+    return { type: 'syn-ack', ...replyAddressOf(this.#backlog.get(key)!.syn), ack: 0 };
+  }
+
+  /** Returns the resets for the connections that a stopped process can no longer accept. */
+  takeBacklogResets(): (readonly [to: NodeId, reset: Segment])[] {
+    const waiting = [...this.#backlog.values()];
+    this.#backlog.clear();
+    return waiting.map(({ from, syn }) => [from, { type: 'rst', ...replyAddressOf(syn), isRefused: false }]);
   }
 
   accepts(from: NodeId, port: Port): boolean {
@@ -205,7 +214,6 @@ export class TcpStack {
     const { connection: id, port, clientPort, isToLocalhost = false } = syn;
     const connection = this.#open({ peer, id, side: 'server', localPort: port, remotePort: clientPort, isToLocalhost });
     connection.acceptConnection(syn.attempt);
-    this.#backlog.delete(connection.key);
     if (peer !== this.owner.nodeId && this.owner.probe.newConnections() === 'closed') connection.close();
     else this.owner.enter(() => this.#listeners.get(port)!.accept(connection));
   }

@@ -1,4 +1,4 @@
-/** A server accepts a late `syn` as a new connection. Its segments must never mix with those of the real one. */
+/** Handshakes whose segments come late, or whose server is paused. */
 import { expect, it } from 'vitest';
 import { SECOND, type Fault, type Intervention } from '@barksim/sim-core';
 import { runPrograms } from '../support/run-programs.ts';
@@ -42,4 +42,22 @@ it('connects to a paused server whose first `syn-ack` is lost', async () => {
   const faults: Fault[] = [{ kind: 'pause', nodes: [0], at: 0.4 * SECOND, until: 3 * SECOND }];
   const { output } = await runPrograms({ server: SERVER, client: CLIENT }, { interventions, faults });
   expect(output).toEqual({ server: ['pay'], client: ['done'] });
+});
+
+const LISTENER = `
+  import net from 'node:net';
+  const socket = net.connect({ port: 80, host: 'server', keepAlive: true, keepAliveInitialDelay: 1_000 });
+  socket.on('error', ({ code }) => console.log(code));`;
+const PAUSE: Fault = { kind: 'pause', nodes: [0], at: 0.4 * SECOND, until: 5 * SECOND };
+
+it.each<[string, Fault[], string[]]>([
+  ['answers its keepalive probes', [PAUSE], []],
+  ['resets it if the server is killed', [PAUSE, { kind: 'kill', nodes: [0], at: 0.7 * SECOND }], ['ECONNRESET']],
+])("while a connection waits to be accepted, the server's kernel %s", async (_claim, faults, errors) => {
+  const options = {
+    interventions: [arrives('syn', 0.5)],
+    faults,
+    durationMicros: errors.length > 0 ? SECOND : 8 * SECOND,
+  };
+  expect((await runPrograms({ server: SERVER, client: LISTENER }, options)).output['client']).toEqual(errors);
 });

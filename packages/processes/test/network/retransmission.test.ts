@@ -19,3 +19,25 @@ it('resends a lost window in a few round trips', async () => {
   const { output } = await runPrograms({ server: SERVER, client: CLIENT }, { faults, durationMicros: 60 * SECOND });
   expect(Number(output['server']![0])).toBeLessThan(4_000);
 });
+
+it('resends little if segments are only reordered', async () => {
+  const client = CLIENT.replace('80_000', '2_000_000');
+  const faults: Fault[] = [{ kind: 'reorder', ppm: 300_000, windowMicros: 2 * MILLISECOND, at: 0 }];
+  const { report } = await runPrograms({ server: SERVER, client }, { faults });
+  // The data fits into about 1,400 segments, and most of them get an ACK of their own.
+  expect(report.events).toBeLessThan(6_000);
+});
+
+it('delivers the data that a reset has overtaken', async () => {
+  const server = `
+    import net from 'node:net';
+    net.createServer((socket) => socket.write('too large', () => socket.resetAndDestroy())).listen(80);`;
+  const client = `
+    import net from 'node:net';
+    const socket = net.connect(80, 'server').on('data', (data) => console.log(String(data)));
+    socket.on('error', ({ code }) => console.log(code));`;
+  const faults: Fault[] = [{ kind: 'slow-link', extraMicros: 100 * MILLISECOND, at: 0 }];
+  const interventions = [{ on: 'server>client data #1', action: 'at', atMicros: 250 * MILLISECOND }] as const;
+  const { output } = await runPrograms({ server, client }, { faults, interventions });
+  expect(output['client']).toEqual(['too large', 'ECONNRESET']);
+});

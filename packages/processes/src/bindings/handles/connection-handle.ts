@@ -233,7 +233,7 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
     else this.#connection.whenAcknowledged(callBack);
   }
 
-  /** Only for barksim's own servers, after the peer's end. */
+  /** Only for barksim's own servers, after the peer has half-closed. */
   [WHEN_BROKEN](callBack: (code: string) => void): void {
     if (this.#lastRead === 'EOF') this.#onBroken = callBack;
     else callBack(this.#lastRead!);
@@ -285,7 +285,7 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
     this.#isClosed = true;
     this.#guest.handles.delete(this);
     this.listener?.onClose();
-    this.#liveConnection?.interceptor?.onClose();
+    this.#liveConnection?.interceptor?.onClose?.();
     this.#liveConnection?.close();
     this.#later(() => {
       this.#completeRequests(errnoOf('ECANCELED'));
