@@ -161,7 +161,7 @@ enum record_kind {
   RECORD_READS,
   /* The server has written to its standard output or error, or to a file in /tmp. */
   RECORD_PRINTS,
-  /* Bytes arrived on connection `value` after the server had closed its socket. */
+  /* A reset follows the RECORD_CLOSED of connection `value`, usually because the server will never read its input. */
   RECORD_RESETS,
   /*
    * Thread `value` is about to change or read /data, and the server is held until REQUEST_CONTINUE. The payload is

@@ -109,10 +109,12 @@ export class Connection {
     else this.close();
   }
 
-  /** Resets a connection that we have already half-closed, to tell a peer that keeps sending that nobody is reading. */
-  reset(): void {
+  /** Resets the connection once we have half-closed it, to tell the peer that nobody is reading. */
+  resetAfterClose(): void {
     const socket = this.#socket;
-    if (socket.allowHalfOpen && socket.writableFinished) socket.resetAndDestroy();
+    if (!socket.allowHalfOpen) return;
+    if (socket.writableFinished) socket.resetAndDestroy();
+    else socket.once('finish', () => socket.resetAndDestroy());
   }
 }
 

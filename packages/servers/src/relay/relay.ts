@@ -185,7 +185,7 @@ export class Relay implements Device<RelayInput, RelayAction[]>, DataSource {
 
   #onReply(request: ServerRequest, reply: ServerReply): ServerReply {
     this.#log.onReply(reply);
-    this.#sockets.onReply(request, reply);
+    this.#sockets.onReply(reply);
     this.#startup.onReply(request, reply);
     if (reply.hasSynced === true && !this.#startup.hasInstantSyncs) this.#time.noteSync();
     return reply;

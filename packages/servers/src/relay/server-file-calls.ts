@@ -62,6 +62,7 @@ export class ServerFileCalls {
       isRead || isSyncOfAll(call) ? {} : this.#host.beginFileCall(isSync(call) ? { ...call, syscall: 'fsync' } : call);
     const error = fate.error ?? this.#drawDiskError(call);
     if (isRead && error === undefined) return undefined;
+    if (!isRead) this.#host.probe.countAction();
     const past = toPastCall(call, error);
     const durationMicros = this.#history.add(past);
     this.#host.probe.noteFact(

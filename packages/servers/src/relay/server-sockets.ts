@@ -2,7 +2,7 @@
 import { databaseLoadOf } from '@barksim/services/internal';
 import type { Endpoint } from '../supervised/relay-contract.ts';
 import type { Receiver } from '../supervised/server-link.ts';
-import type { ServerReply, ServerRequest } from '../supervised/supervisor-messages.ts';
+import type { ServerReply } from '../supervised/supervisor-messages.ts';
 import type { JoinAttempts } from './join-attempts.ts';
 import type { Session } from './protocol.ts';
 import { EVENTS_PER_SESSION, type RelayedServer } from './relayed-server.ts';
@@ -114,9 +114,9 @@ export class ServerSockets {
   }
 
   /** Passes on the resets and datagrams in a reply. */
-  onReply(request: ServerRequest, reply: ServerReply): void {
+  onReply(reply: ServerReply): void {
     for (const [socket, { connection }] of reply.resets ? this.#sockets : [])
-      if (connection === request.connection) this.#server.actions.push({ type: 'reset', socket });
+      if (reply.resets!.includes(connection)) this.#server.actions.push({ type: 'reset', socket });
     for (const port of reply.receives ?? []) this.#server.actions.push({ type: 'receive', port });
     for (const datagram of reply.datagrams ?? []) {
       this.#server.moments.noteOutput(datagram.port === this.#server.port, datagram.bytes);

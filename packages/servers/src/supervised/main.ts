@@ -46,7 +46,7 @@ function dispatch(action: RelayAction): void {
     case 'abort':
       return connections.get(action.socket)?.abort();
     case 'reset':
-      return connections.get(action.socket)?.reset();
+      return connections.get(action.socket)?.resetAfterClose();
     case 'tick':
       return tickAfter(Math.ceil(action.delayMicros / 1_000));
     case 'flush':

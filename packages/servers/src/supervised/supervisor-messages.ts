@@ -147,8 +147,8 @@ export interface ServerReply {
   wakeMicros: Micros | null;
   /** Set if the server started a disk sync while handling the request. */
   hasSynced?: true;
-  /** Set if the request carried input for a socket that the server had already closed. */
-  resets?: true;
+  /** The connections to reset after their close, usually because the server will never read their input. */
+  resets?: number[];
   /** The connections whose send buffer is filling up. Each needs an `acknowledge` request. */
   filling?: number[];
   /** The connections whose keepalive or user timeout has changed, in order. */
@@ -274,7 +274,7 @@ export function addRecord(reply: ServerReply, { kind, value, bytes }: Supervisor
   else if (kind === 'closed') Object.assign(outputOf(reply, value), { isClosed: true }, bytes && { isAborted: true });
   else if (kind === 'done') reply.wakeMicros = value < 0 ? null : value - UPTIME_MICROS;
   else if (kind === 'synced') reply.hasSynced = true;
-  else if (kind === 'resets') reply.resets = true;
+  else if (kind === 'resets') (reply.resets ??= []).push(value);
   else if (kind === 'filling') (reply.filling ??= []).push(value);
   else if (kind === 'timeouts') (reply.timeouts ??= []).push({ connection: value, ...decodeTimeouts(bytes) });
   else if (kind === 'listens') (reply.listens ??= []).push(value);
@@ -310,7 +310,7 @@ export function joinReplies(parts: readonly ServerReply[]): ServerReply {
 /** Validates a reply from a failure file. Throws TypeError if a required array or object is missing. */
 export function isValidReply(reply: ServerReply): boolean {
   const { outputs, wakeMicros, listens = [], connects = [], refusedCalls = [], unsynced = [], exit } = reply;
-  const { receives = [], listensLocally = [], datagrams = [], stalls = [], fileCall } = reply;
+  const { receives = [], listensLocally = [], datagrams = [], stalls = [], resets = [], fileCall } = reply;
   const isText = (value: unknown): boolean => typeof value === 'string';
   const isPort = (port: number): boolean => port === (port & 0xffff);
   const isEndpoint = ({ address, port }: Endpoint): boolean => isText(address) && isPort(port);
@@ -327,6 +327,7 @@ export function isValidReply(reply: ServerReply): boolean {
   };
   return (
     outputs.every(({ connection, bytes }) => Number.isInteger(connection) && isText(bytes)) &&
+    resets.every(Number.isInteger) &&
     (wakeMicros === null || Number.isSafeInteger(wakeMicros)) &&
     [listens, receives, listensLocally].every((ports) => ports.every(isPort)) &&
     datagrams.every(({ port, peer, bytes }) => isPort(port) && isEndpoint(peer) && isText(bytes)) &&

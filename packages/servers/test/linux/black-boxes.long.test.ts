@@ -88,7 +88,7 @@ it.each<[string, Fault, number]>([
   expect((await run(scenarioOf('race', race, [fault]))).violations[0]?.seen).toContain(`exits with code ${code}`);
 });
 
-it('delivers a reply after a half-close, resets an aborted connection, and fails writes to a peer that is gone', async () => {
+it('ends connections as Linux does after a half-close, an abortive close and a reboot', async () => {
   const source = new URL('connection-ends.py', import.meta.url);
   const scenario = defineScenario({
     name: 'ends',
@@ -103,17 +103,20 @@ it('delivers a reply after a half-close, resets an aborted connection, and fails
   expect(atMicros).toBeGreaterThan(4 * SECOND);
 });
 
-it('ends a wait for a wall-clock time when that clock says so, even after a step back', async () => {
+it.each([
+  ['stays', {}, 8],
+  ['is corrected', { until: 5 * SECOND }, 5],
+])('ends a wait when the wall clock says so, after a step back that %s', async (_claim, window, seconds) => {
   const source = `import ctypes, socket, sys, time
 listener = socket.create_server(('', 7000))
 started = time.monotonic()
-deadline = (ctypes.c_long * 2)(int(time.time()) + 3, 0)
+deadline = (ctypes.c_long * 2)(round(time.time()) + 3, 0)
 ctypes.CDLL(None).clock_nanosleep(time.CLOCK_REALTIME, 1, deadline, None)
-sys.exit(5 if time.time() >= deadline[0] and time.monotonic() - started > 7 else 6)`;
+sys.exit(5 if time.time() >= deadline[0] and abs(time.monotonic() - started - ${seconds}) < 0.7 else 6)`;
   const scenario = defineScenario({
     name: 'wall',
     nodes: { server: linuxServer({ command: '/usr/bin/python3', args: ['-S', '-c', source], port: 7000 }) },
-    faults: [{ kind: 'clock-step', nodes: ['server'], stepMicros: -5 * SECOND, at: SECOND }],
+    faults: [{ kind: 'clock-step', nodes: ['server'], stepMicros: -5 * SECOND, at: SECOND, ...window }],
     duration: '10s',
   });
   expect((await run(scenario)).violations[0]?.seen).toContain('exits with code 5');
@@ -170,8 +173,13 @@ it.each([
   );
 });
 
+it('loses what it writes to a dead connection', async () => {
+  const death: Fault = { kind: 'dead-connection', nodes: [1], peers: [0], at: SECOND, until: 3 * SECOND };
+  expect((await run(subscription('user-timeout', [death]))).violations[0]?.seen).toContain('exits with code 5');
+});
+
 it("doesn't let TCP_USER_TIMEOUT expire while the peer is only paused", async () => {
-  const pause = { kind: 'pause', nodes: ['publisher'], at: SECOND, until: 12 * SECOND } as const;
+  const pause = { kind: 'pause', nodes: ['publisher'], at: SECOND, until: 90 * SECOND } as const;
   expect((await run(subscription('user-timeout', [pause]))).violations).toEqual([]);
 });
 

@@ -50,4 +50,18 @@ assert send_until_error() == (1, BrokenPipeError), 'after a close'
 assert is_reset(b'unread'), 'a close with unread input'
 assert is_reset(b''), 'a close that lingers for 0 seconds'
 assert send_until_error()[1] is ConnectionResetError, 'after a reboot'
+
+local = socket.create_server(('127.0.0.1', 7001))
+for request, error in (b'', BrokenPipeError), (b'unread', ConnectionResetError):
+    own = socket.create_connection(('127.0.0.1', 7001))
+    own.send(request)
+    local.accept()[0].close()
+    count = 0
+    try:
+        while count < 9:
+            count += own.send(b'x')
+    except error:
+        assert count == (0 if request else 1), 'on loopback'
+    else:
+        sys.exit(6)
 sys.exit(5)

@@ -166,7 +166,7 @@ describe('a connection', () => {
 
   it('is reset if either side sends after the other one has closed it', () => {
     const { handle, requests } = serve();
-    expect(handle(DATA, { resets: true })).toEqual([{ type: 'reset', socket: 1 }]);
+    expect(handle(DATA, { resets: [0] })).toEqual([{ type: 'reset', socket: 1 }]);
     handle({ type: 'close', socket: 1 }, output(0, 'late'));
     expect(requests.at(-1)).toMatchObject({ operation: 'close', connection: 0, argument: 104 });
   });

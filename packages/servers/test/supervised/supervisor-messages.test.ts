@@ -52,7 +52,7 @@ it.each<[Fields, Partial<ServerReply>]>([
   [['done', 0, ''], { wakeMicros: -MINUTE }],
   [['history', 1, ''], {}],
   [['synced', 0, ''], { hasSynced: true }],
-  [['resets', 0, ''], { resets: true }],
+  [['resets', 0, ''], { resets: [0] }],
   [['listens', 80, ''], { listens: [80] }],
   [['receives', 53, ''], { receives: [53] }],
   [['listens-locally', 80, ''], { listensLocally: [80] }],

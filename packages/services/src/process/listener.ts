@@ -67,7 +67,10 @@ export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
     readDelayMicros: () => effects.find('slow-reader')?.delayMicros ?? 0,
     findsIpv6: () => effects.find('dual-stack') !== undefined,
     onConnect(connection, stack) {
-      if (!makesCalls) return undefined;
+      if (!makesCalls) {
+        connection.interceptor = { onWrite: () => effects.onTransfer(connection) };
+        return undefined;
+      }
       effectsOf(guest.machine).sends += 1;
       const { peer, remotePort } = connection.endpoints;
       const socket = new WatchedSocket(watched, connection, resources.siteOf('socket', stack, `${peer}:${remotePort}`));

@@ -80,9 +80,10 @@ long on_fdatasync(int fd) { return sync_descriptor(fd, DATA_SYNC); }
 
 long on_sync(void) { return report_sync_of_all() == HOLD ? HOLD : await_sync(NULL, FULL_SYNC); }
 
-/* Finds the file in /data that is behind a mapping, even if it has been removed. Returns false if there is none. */
+/* Finds the file in /data behind a shared mapping, even if it has been removed. Returns false if there is none. */
 static bool find_mapped_file(const struct mapping *mapping, struct path *path) {
-  if (mapping->name[0] != '/' || resolve_text(AT_FDCWD, mapping->name, 0, path) < 0) return false;
+  bool is_shared_file = mapping->name[0] == '/' && mapping->permissions[3] == 's';
+  if (!is_shared_file || resolve_text(AT_FDCWD, mapping->name, 0, path) < 0) return false;
   if (!path->exists) path->status = (struct stat){.st_ino = mapping->inode, .st_mode = S_IFREG};
   return path->area == AREA_DATA;
 }

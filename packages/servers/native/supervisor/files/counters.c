@@ -4,6 +4,7 @@
 #include <sys/timerfd.h>
 
 #include "core/call-table.h"
+#include "core/shared-memory.h"
 #include "files/descriptors.h"
 #include "time/timers.h"
 
@@ -69,7 +70,9 @@ long on_timerfd_gettime(int fd, address_t setting) {
 long on_timerfd_settime(int fd, int flags, address_t setting, address_t old_setting) {
   struct counter *counter = file_of_type(fd, &TIMER_FILE);
   if (counter == NULL) return wrong_file(fd, EINVAL);
-  if (flags & TFD_TIMER_CANCEL_ON_SET) return refuse(EINVAL, "timerfd_settime with TFD_TIMER_CANCEL_ON_SET");
+  bool follows_wall_clock = flags & TFD_TIMER_ABSTIME && is_wall_clock(counter->timer.clock);
+  if (follows_wall_clock && flags & TFD_TIMER_CANCEL_ON_SET)
+    return refuse(EINVAL, "timerfd_settime with TFD_TIMER_CANCEL_ON_SET");
   counter->value = 0;
   return set_timer(&counter->timer, flags, setting, old_setting);
 }

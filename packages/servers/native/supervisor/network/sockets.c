@@ -75,6 +75,12 @@ static long write_socket(struct file *file, const void *bytes, size_t length) {
   if (socket->is_datagram) return refuse_unix_datagrams();
   if (socket->error != 0) return -take_error(socket);
   if (socket->state == CONNECTING) return -EAGAIN;
+  /* TCP only learns that a local peer has closed from the reset that this write provokes. */
+  bool is_peer_gone = socket->connection == NO_CONNECTION && socket->state == CONNECTED && socket->stream.peer == NULL;
+  if (is_peer_gone && socket->name.family == AF_INET && !socket->stream.has_output_ended) {
+    end_output(&socket->stream);
+    return length;
+  }
   if (socket->connection == NO_CONNECTION || socket->stream.has_output_ended) return write_stream(file, bytes, length);
   return send_to_barksim(socket, bytes, length);
 }
@@ -99,6 +105,20 @@ static void shut_output(struct socket *socket) {
   end_output(&socket->stream);
 }
 
+static void break_connection(struct socket *socket, int error) {
+  socket->error = error;
+  if (socket->state == CONNECTING) socket->state = REFUSED;
+  end_input(&socket->stream);
+  shut_output(socket);
+  socket->connection = NO_CONNECTION;
+  socket->timeouts[0] = 0;
+}
+
+/* Linux reports a reset that follows the peer's close as EPIPE. See `tcp_reset` in tcp_input.c. */
+static void reset_socket(struct socket *socket) {
+  break_connection(socket, socket->stream.has_input_ended ? EPIPE : ECONNRESET);
+}
+
 /* Dequeues the oldest connection that is waiting to be accepted. */
 static struct socket *take_waiting(struct socket *listener) {
   struct socket *socket = sockets;
@@ -116,15 +136,18 @@ static void stop_listening(struct socket *listener) {
 
 /* A close sends a reset if input is unread (RFC 2525, section 2.17), or if SO_LINGER has a time of 0. */
 static bool is_aborted_by_close(struct socket *socket) {
-  if (socket->connection == NO_CONNECTION || socket->stream.has_output_ended) return false;
+  bool has_peer = socket->connection != NO_CONNECTION || socket->stream.peer != NULL;
+  if (!has_peer || socket->name.family != AF_INET) return false;
   return unread_bytes_of(&socket->stream.file) > 0 || (socket->linger.l_onoff && socket->linger.l_linger == 0);
 }
 
 static void close_socket(struct file *file) {
   struct socket *socket = (struct socket *)file;
   stop_listening(socket);
-  if (is_aborted_by_close(socket)) reply_with(RECORD_CLOSED, socket->connection, "reset", strlen("reset"));
-  else shut_output(socket);
+  if (!is_aborted_by_close(socket)) shut_output(socket);
+  else if (socket->stream.peer != NULL) reset_socket((struct socket *)socket->stream.peer);
+  else if (socket->stream.has_output_ended) reply(RECORD_RESETS, socket->connection);
+  else reply_with(RECORD_CLOSED, socket->connection, "reset", strlen("reset"));
   drop_datagrams(socket);
   close_stream(file);
   REMOVE(sockets, socket);
@@ -305,6 +328,7 @@ static struct socket *add_waiting(struct socket *listener, struct name name, str
   socket->peer_name = peer_name;
   socket->listener = listener;
   memcpy(socket->options, listener->options, sizeof socket->options);
+  socket->linger = listener->linger;
   listener->waiting_count += 1;
   listener->stream.file.input_edges += 1;
   return socket;
@@ -323,15 +347,6 @@ long on_accept4(int fd, address_t address, address_t length, int flags) {
 }
 
 long on_accept(int fd, address_t address, address_t length) { return on_accept4(fd, address, length, 0); }
-
-static void break_connection(struct socket *socket, int error) {
-  socket->error = error;
-  if (socket->state == CONNECTING) socket->state = REFUSED;
-  end_input(&socket->stream);
-  shut_output(socket);
-  socket->connection = NO_CONNECTION;
-  socket->timeouts[0] = 0;
-}
 
 static void establish(struct socket *socket) {
   socket->state = CONNECTED;
@@ -532,9 +547,8 @@ void acknowledge_output(int connection) {
 void close_connection(int connection, int error) {
   struct socket *socket = find_connection(connection);
   if (socket == NULL) return;
-  /* Linux reports a reset that follows the peer's close as EPIPE. See `tcp_reset` in tcp_input.c. */
-  if (error == ECONNRESET && socket->stream.has_input_ended) error = EPIPE;
-  if (error != 0) break_connection(socket, error);
+  if (error == ECONNRESET) reset_socket(socket);
+  else if (error != 0) break_connection(socket, error);
   else if (socket->state == CONNECTING) break_connection(socket, ECONNREFUSED);
   else end_input(&socket->stream);
 }

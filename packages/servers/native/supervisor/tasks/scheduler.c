@@ -171,7 +171,7 @@ static int64_t come_to_rest(int64_t wake_nanos) {
     has_loop |= !thread->is_in_call;
   }
   if (!has_loop) note_rest();
-  return wake_nanos;
+  return MIN(wake_nanos, next_clock_check_nanos());
 }
 
 void release_server(const char *decision) {

@@ -7,23 +7,36 @@
 
 #define MAX_SECONDS 8000000000L
 
-enum { YIELDS_PER_DOUBLING = 2, CLOCK_TICK_NANOS = 10 * MILLISECOND };
+enum { YIELDS_PER_DOUBLING = 2, CLOCK_TICK_NANOS = 10 * MILLISECOND, CLOCK_CHECK_NANOS = 100 * MILLISECOND };
 
 int64_t request_nanos;
 
-void reset_clock(void) { shared->now_nanos = shared->readings = 0; }
+/* The latest deadline that a backward step of the wall clock has postponed. */
+static int64_t postponed_nanos;
+
+void reset_clock(void) { shared->now_nanos = shared->readings = postponed_nanos = 0; }
+
+/* An absolute wait on the wall clock ends when that clock says so. See clock_nanosleep(2). */
+static void move_wall_deadlines(int64_t nanos) {
+  int64_t latest_nanos = move_wall_timers(nanos);
+  FOR_LIVE_THREADS(thread) {
+    struct call *call = &thread->call;
+    if (!call->follows_wall_clock || call->deadline_nanos == NEVER) continue;
+    call->deadline_nanos += nanos;
+    latest_nanos = MAX(latest_nanos, call->deadline_nanos);
+  }
+  if (nanos > CLOCK_CHECK_NANOS) postponed_nanos = MAX(postponed_nanos, latest_nanos);
+}
 
 void advance_clock(const struct request *request) {
   request_nanos = UPTIME_NANOS + request->monotonic_micros * MICROSECOND;
   shared->now_nanos = MAX(shared->now_nanos, request_nanos);
   int64_t step_nanos = request->wall_micros * MICROSECOND - request_nanos - shared->wall_offset_nanos;
   shared->wall_offset_nanos += step_nanos;
-  /* An absolute wait on the wall clock ends when that clock says so. See clock_nanosleep(2). */
-  FOR_LIVE_THREADS(thread)
-    if (thread->call.follows_wall_clock && thread->call.deadline_nanos != NEVER)
-      thread->call.deadline_nanos -= step_nanos;
-  move_wall_timers(-step_nanos);
+  if (step_nanos != 0) move_wall_deadlines(-step_nanos);
 }
+
+int64_t next_clock_check_nanos(void) { return postponed_nanos > shared->now_nanos ? after(CLOCK_CHECK_NANOS) : NEVER; }
 
 int64_t nanos_of(struct timespec time) {
   if (time.tv_sec < 0 || time.tv_nsec < 0 || time.tv_nsec >= SECOND) return -EINVAL;

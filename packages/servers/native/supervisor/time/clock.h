@@ -18,6 +18,12 @@ extern int64_t request_nanos;
 void reset_clock(void);
 void advance_clock(const struct request *request);
 
+/*
+ * Returns when to ask for the time again, or NEVER. Only requests bring the time, so a wait that a backward step has
+ * prolonged wouldn't otherwise notice that the clock has been corrected.
+ */
+int64_t next_clock_check_nanos(void);
+
 /* These convert times. Values of several centuries become NEVER, and invalid ones become -EINVAL. */
 int64_t nanos_of(struct timespec time);
 int64_t nanos_of_timeval(struct timeval time);

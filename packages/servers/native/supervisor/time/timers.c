@@ -56,9 +56,14 @@ int64_t next_timer_nanos(void) {
   return nanos;
 }
 
-void move_wall_timers(int64_t nanos) {
-  FOR_EACH(timer, running_timers)
-    if (timer->follows_wall_clock) timer->time_nanos = MAX(1, timer->time_nanos + nanos);
+int64_t move_wall_timers(int64_t nanos) {
+  int64_t latest_nanos = 0;
+  FOR_EACH(timer, running_timers) {
+    if (!timer->follows_wall_clock) continue;
+    timer->time_nanos = MAX(1, timer->time_nanos + nanos);
+    latest_nanos = MAX(latest_nanos, timer->time_nanos);
+  }
+  return latest_nanos;
 }
 
 long get_timer(const struct timer *timer, address_t setting) {

@@ -17,9 +17,11 @@ struct timer {
 
 void fire_timers(void);
 int64_t next_timer_nanos(void);
-void move_wall_timers(int64_t nanos);
 void cancel_timer(struct timer *timer);
 void delete_timers_of(struct process *process);
+
+/* Moves the timers that follow the wall clock. Returns the latest of their expiry times, or 0. */
+int64_t move_wall_timers(int64_t nanos);
 
 /* The settings are addresses of a `struct itimerspec` in the server. */
 long get_timer(const struct timer *timer, address_t setting);

@@ -61,7 +61,7 @@ export class ProcessEffects {
     if (fault !== undefined) closeAfterResponse!(fault.isSilent === true);
   }
 
-  /** Call this before each write and after each read on an outgoing connection. */
+  /** Call this before each write and after each read on an outgoing connection. Real servers only report writes. */
   onTransfer({ middlebox, endpoints }: TcpConnection): void {
     if (middlebox?.action !== 'pass') return;
     const fault = this.find('dead-connection', (each) => {
