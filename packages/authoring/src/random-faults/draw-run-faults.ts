@@ -164,7 +164,7 @@ function runTargetsOf({ allowed, targets, profile, survivors }: RunOptions): Foc
     ),
     survivors,
     proxyCodes: allowed.steering?.proxyCodes ?? [],
-    stopsKnownNodes: allowed.limitOption !== undefined,
+    stopsKnownNodes: allowed.limitsImpairment,
     dependencies: targets.dependencies ?? [],
     definitions: allowed.definitions,
     draws: (kind) => allowed.draws(kind) && (kind !== 'lost-member' || targets.awaitsFailovers === true),

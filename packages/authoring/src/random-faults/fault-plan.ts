@@ -59,6 +59,8 @@ export class FaultPlan {
   readonly clockLimits: ClockLimits;
   /** The option that may veto a fault, such as one that takes down too many servers, if any. */
   readonly limitOption: 'atMost' | 'budget' | undefined;
+  /** Whether that option may limit how many servers are down, paused or cut off at the same time. */
+  readonly limitsImpairment: boolean;
   /** The kinds to draw. Undefined means all kinds. */
   readonly #named: readonly FaultKind[] | undefined;
   readonly #except: readonly FaultKind[];
@@ -96,6 +98,7 @@ export class FaultPlan {
       throw new ContractError('`faults.budget` replaces `faults.atMost.impaired`: use `mostImpaired` in its `limits`');
     if (options.budget !== undefined) this.limitOption = 'budget';
     else this.limitOption = atMost.impaired === undefined ? undefined : 'atMost';
+    this.limitsImpairment = atMost.impaired !== undefined || mayLimitImpairment(options);
     const { clockSkew, clockDriftPpm } = atMost;
     const skewMicros = clockSkew === undefined ? undefined : parseMicros(clockSkew === 0 ? '0s' : clockSkew);
     this.clockLimits = { skewMicros, driftPpm: clockDriftPpm };
@@ -262,6 +265,12 @@ export class FaultPlan {
     const isNamed = this.#named?.some(damagesDisks) === true;
     return this.#limits.damaged ?? (isNamed ? (servers.length - 1) >> 1 : 0);
   }
+}
+
+/** A budget is only computed and validated once a run's settings are known, so this can't rely on its shape. */
+function mayLimitImpairment({ budget }: FaultOptions): boolean {
+  if (typeof budget === 'function') return true;
+  return Array.isArray(budget?.limits) && budget.limits.some((limit) => limit?.mostImpaired !== undefined);
 }
 
 function needsKinds(option: string): ContractError {

@@ -91,7 +91,8 @@ function drawAnyPairs(drawing: FaultDrawing): [Target, Target][] {
     const node = drawNode(drawing);
     const server = drawServerId(drawing);
     const { servers } = drawing.cluster;
-    return [node === server ? servers[(servers.indexOf(server) + 1) % servers.length]! : node, server];
+    const nodes = servers.length > 1 ? servers : allNodes(drawing.cluster);
+    return [node === server ? nodes[(nodes.indexOf(server) + 1) % nodes.length]! : node, server];
   });
 }
 
