@@ -4,21 +4,23 @@
  */
 import type { Host, NodeId, RuntimeProbe } from '@barksim/sim-core';
 import { USUAL_SEGMENT_BYTES, type Segment } from './segment.ts';
-import { TcpStack, type TcpTimers } from './tcp-stack.ts';
+import { keyOf, TcpStack, type TcpTimers } from './tcp-stack.ts';
 
 /** Hands a process's connections to the kernel. */
 export function orphanConnections(tcp: TcpStack, host: Host): void {
-  const { connections, owner } = tcp;
+  const { connections, aborted, owner } = tcp;
   const { kernel } = host.probe as RuntimeProbe;
-  for (const connection of connections)
-    connection.orphan((kernel.memory ??= createStack(host, owner.options)) as TcpStack);
+  const findStack = () => (kernel.memory ??= createStack(host, owner.options)) as TcpStack;
+  for (const connection of connections) connection.orphan(findStack());
+  for (const [key, sequence] of aborted) findStack().aborted.set(key, sequence);
   for (const [to, reset] of tcp.takeBacklogResets()) host.send(to, reset);
 }
 
 /** Passes a segment to the orphan that it belongs to. Returns false if there is none. */
 export function passToOrphan(segment: Segment, from: NodeId, host: Host): boolean {
   const stack = (host.probe as RuntimeProbe).kernel.memory as TcpStack | undefined;
-  if (stack?.hasConnection(from, segment) !== true) return false;
+  if (stack === undefined) return false;
+  if (!stack.hasConnection(from, segment) && !stack.aborted.has(keyOf(from, segment))) return false;
   stack.receive(from, segment);
   return true;
 }

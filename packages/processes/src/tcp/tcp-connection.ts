@@ -161,6 +161,8 @@ export class TcpConnection {
   #timeoutMicros = FIRST_TIMEOUT;
   /** How long the retransmission timer has run since the last new acknowledgement. */
   #waitedMicros: Micros = 0;
+  /** Whether the peer was paused at the last timeout. Only tracked with a user timeout. */
+  #wasPeerPaused = false;
   #repeatedAcks = 0;
   /** Segments below this number were in flight when one was lost. */
   #recoverBelow = 0;
@@ -593,7 +595,8 @@ export class TcpConnection {
     const hasUserTimeout = this.userTimeoutMicros < Infinity;
     // A paused peer's kernel would have acknowledged the data.
     const isPeerPaused = hasUserTimeout && this.#stack.owner.probe.isPaused(this.endpoints.peer);
-    this.#waitedMicros = isPeerPaused ? 0 : this.#waitedMicros + this.#timeoutMicros;
+    this.#waitedMicros = isPeerPaused || this.#wasPeerPaused ? 0 : this.#waitedMicros + this.#timeoutMicros;
+    this.#wasPeerPaused = isPeerPaused;
     const maxRetries = this.#isOrphan ? MAX_ORPHAN_RETRIES : MAX_RETRIES;
     if (hasUserTimeout ? this.#waitedMicros >= this.userTimeoutMicros : this.#retries > maxRetries) {
       this.interceptor?.onGivenUp?.();
@@ -650,7 +653,9 @@ export class TcpConnection {
   /** Aborts the connection. The peer gets an error unless the reset is lost. */
   reset(): void {
     if (this.isClosed) return;
-    this.#send({ ...this.#resetSegment, ...(this.#inFlight.length > 0 && { sequence: this.#nextSequence }) });
+    const hasDataInFlight = this.#inFlight.length > 0;
+    if (hasDataInFlight) this.#stack.aborted.set(this.key, this.#nextSequence);
+    this.#send({ ...this.#resetSegment, ...(hasDataInFlight && { sequence: this.#nextSequence }) });
     this.#forget();
   }
 

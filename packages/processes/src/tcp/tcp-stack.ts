@@ -75,6 +75,8 @@ export class TcpStack {
   readonly owner: TcpOwner;
   /** The longest that any connection has been prepared to probe a silent peer. */
   longestProbingMicros: Micros = 0;
+  /** The connections that were reset with data in flight, and the `Reset.sequence` of each. */
+  readonly aborted = new Map<string, number>();
   /** The first `syn` of each connection that the kernel has accepted while the process is paused. */
   readonly #backlog = new Map<string, { readonly from: NodeId; readonly syn: Syn }>();
   readonly #listeners = new Map<Port, Listener>();
@@ -172,11 +174,18 @@ export class TcpStack {
       this.#accept(from, segment);
     } else {
       // Either nothing is listening, or the process has restarted or closed the connection.
-      const reply = replyWithoutConnection(segment);
+      const reply = this.#resetFor(from, segment);
       if (reply !== undefined) this.owner.send(from, reply);
       if (segment.type !== 'syn' || typeof segment.port === 'string') return;
       if (from === this.owner.nodeId || segment.isToLocalhost) this.owner.listener.onClosedLocalPort?.(segment.port);
     }
+  }
+
+  /** Returns the reset for a segment without a connection. Only the answer to a challenge may overtake our data. */
+  #resetFor(from: NodeId, segment: Segment): Segment | undefined {
+    const reset = replyWithoutConnection(segment);
+    const sequence = 'sequence' in segment ? this.aborted.get(keyOf(from, segment)) : undefined;
+    return reset && sequence !== undefined ? { ...reset, sequence } : reset;
   }
 
   /** Returns the kernel's reply while the process is paused. It still accepts connections and answers keepalives. */
@@ -292,6 +301,6 @@ export class TcpStack {
 }
 
 /** Returns the `TcpConnection.key` of the end that receives this segment. */
-function keyOf(from: NodeId, { connection, to }: Segment): string {
+export function keyOf(from: NodeId, { connection, to }: Segment): string {
   return `${from} ${connection} ${to}`;
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { MILLISECOND, SECOND, type Fault } from '@barksim/sim-core';
+import { MILLISECOND, SECOND, type Fault, type Intervention } from '@barksim/sim-core';
 import { runPrograms } from '../support/run-programs.ts';
 
 const SERVER = `
@@ -28,16 +28,21 @@ it('resends little if segments are only reordered', async () => {
   expect(report.events).toBeLessThan(6_000);
 });
 
-it('delivers the data that a reset has overtaken', async () => {
+it.each(['', 'more'])('delivers the data that a reset has overtaken, if the client sends %o', async (upload) => {
   const server = `
     import net from 'node:net';
     net.createServer((socket) => socket.write('too large', () => socket.resetAndDestroy())).listen(80);`;
   const client = `
     import net from 'node:net';
     const socket = net.connect(80, 'server').on('data', (data) => console.log(String(data)));
+    socket.write('${upload}');
     socket.on('error', ({ code }) => console.log(code));`;
   const faults: Fault[] = [{ kind: 'slow-link', extraMicros: 100 * MILLISECOND, at: 0 }];
-  const interventions = [{ on: 'server>client data #1', action: 'at', atMicros: 250 * MILLISECOND }] as const;
+  // An upload provokes a second reset, which we let arrive first.
+  const interventions: Intervention[] = [
+    { on: 'server>client data #1', action: 'at', atMicros: 350 * MILLISECOND },
+    { on: 'server>client rst #1', action: 'at', atMicros: (upload === '' ? 200 : 900) * MILLISECOND },
+  ];
   const { output } = await runPrograms({ server, client }, { faults, interventions });
   expect(output['client']).toEqual(['too large', 'ECONNRESET']);
 });
