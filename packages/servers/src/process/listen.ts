@@ -48,6 +48,7 @@ export class Connection {
   readonly #failures: ServerFailures;
   #isStalled = false;
   #isClosing = false;
+  #isResetting = false;
   /** A delayed reply, followed by the replies queued behind it. */
   readonly #waiting: Buffer[] = [];
 
@@ -112,7 +113,8 @@ export class Connection {
   /** Resets the connection once we have half-closed it, to tell the peer that nobody is reading. */
   resetAfterClose(): void {
     const socket = this.#socket;
-    if (!socket.allowHalfOpen) return;
+    if (!socket.allowHalfOpen || this.#isResetting) return;
+    this.#isResetting = true;
     if (socket.writableFinished) socket.resetAndDestroy();
     else socket.once('finish', () => socket.resetAndDestroy());
   }

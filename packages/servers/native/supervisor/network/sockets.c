@@ -53,6 +53,30 @@ static long send_to_barksim(struct socket *socket, const void *bytes, size_t len
   return count > 0 ? (long)count : -EAGAIN;
 }
 
+/* ---- Ends of connections ---- */
+
+static void shut_output(struct socket *socket) {
+  if (socket->connection != NO_CONNECTION && !socket->stream.has_output_ended) reply(RECORD_CLOSED, socket->connection);
+  end_output(&socket->stream);
+}
+
+static void break_connection(struct socket *socket, int error) {
+  socket->error = error;
+  if (socket->state == CONNECTING) socket->state = REFUSED;
+  end_input(&socket->stream);
+  shut_output(socket);
+  socket->connection = NO_CONNECTION;
+  socket->timeouts[0] = 0;
+}
+
+/* Linux reports a reset that follows the peer's close as EPIPE. See `tcp_reset` in tcp_input.c. */
+static void reset_socket(struct socket *socket) {
+  break_connection(socket, socket->stream.has_input_ended ? EPIPE : ECONNRESET);
+}
+
+/* A call that has already transferred some bytes returns those, and leaves the error to the next call. */
+static long report_error(struct socket *socket) { return current->call.progress > 0 ? 0 : -take_error(socket); }
+
 /* ---- File operations ---- */
 
 static long refuse_unix_datagrams(void) {
@@ -63,7 +87,7 @@ static long read_socket(struct file *file, void *bytes, size_t length, int flags
   struct socket *socket = (struct socket *)file;
   if (socket->is_datagram) return -EAGAIN;
   socket->reader_id = current->process->id;
-  if (socket->error != 0 && socket->error != EPIPE && unread_bytes_of(file) == 0) return -take_error(socket);
+  if (socket->error != 0 && socket->error != EPIPE && unread_bytes_of(file) == 0) return report_error(socket);
   if (socket->state == FRESH || socket->state == LISTENING) return -ENOTCONN;
   return read_stream(file, bytes, length, flags);
 }
@@ -73,12 +97,12 @@ static long write_socket(struct file *file, const void *bytes, size_t length) {
   if (socket->name.family == AF_NETLINK) return answer_netlink(&socket->stream, bytes, length);
   if (is_udp(file)) return write_datagram(file, bytes, length, &(struct msghdr){0});
   if (socket->is_datagram) return refuse_unix_datagrams();
-  if (socket->error != 0) return -take_error(socket);
+  if (socket->error != 0) return report_error(socket);
   if (socket->state == CONNECTING) return -EAGAIN;
   /* TCP only learns that a local peer has closed from the reset that this write provokes. */
   bool is_peer_gone = socket->connection == NO_CONNECTION && socket->state == CONNECTED && socket->stream.peer == NULL;
   if (is_peer_gone && socket->name.family == AF_INET && !socket->stream.has_output_ended) {
-    end_output(&socket->stream);
+    reset_socket(socket);
     return length;
   }
   if (socket->connection == NO_CONNECTION || socket->stream.has_output_ended) return write_stream(file, bytes, length);
@@ -100,25 +124,6 @@ static int events_of_socket(struct file *file, struct thread *thread) {
   return events;
 }
 
-static void shut_output(struct socket *socket) {
-  if (socket->connection != NO_CONNECTION && !socket->stream.has_output_ended) reply(RECORD_CLOSED, socket->connection);
-  end_output(&socket->stream);
-}
-
-static void break_connection(struct socket *socket, int error) {
-  socket->error = error;
-  if (socket->state == CONNECTING) socket->state = REFUSED;
-  end_input(&socket->stream);
-  shut_output(socket);
-  socket->connection = NO_CONNECTION;
-  socket->timeouts[0] = 0;
-}
-
-/* Linux reports a reset that follows the peer's close as EPIPE. See `tcp_reset` in tcp_input.c. */
-static void reset_socket(struct socket *socket) {
-  break_connection(socket, socket->stream.has_input_ended ? EPIPE : ECONNRESET);
-}
-
 /* Dequeues the oldest connection that is waiting to be accepted. */
 static struct socket *take_waiting(struct socket *listener) {
   struct socket *socket = sockets;
@@ -138,7 +143,9 @@ static void stop_listening(struct socket *listener) {
 static bool is_aborted_by_close(struct socket *socket) {
   bool has_peer = socket->connection != NO_CONNECTION || socket->stream.peer != NULL;
   if (!has_peer || socket->name.family != AF_INET) return false;
-  return unread_bytes_of(&socket->stream.file) > 0 || (socket->linger.l_onoff && socket->linger.l_linger == 0);
+  if (unread_bytes_of(&socket->stream.file) > 0) return true;
+  bool has_ended = socket->stream.has_input_ended && socket->stream.has_output_ended;
+  return !has_ended && socket->linger.l_onoff && socket->linger.l_linger == 0;
 }
 
 static void close_socket(struct file *file) {
