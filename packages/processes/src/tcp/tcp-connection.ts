@@ -54,7 +54,7 @@ const MAX_ORPHAN_RETRIES = 8;
 /** Number of times a `syn` is retried, with exponential backoff starting at one second. */
 const MAX_CONNECT_RETRIES = 6;
 const ACK_DELAY: Micros = 20 * MILLISECOND;
-/** When a fault breaks a connection, the reset is delayed by this much so that the last data arrives first. */
+/** When a fault breaks a connection, the sender finds out this much later, so that its last data arrives first. */
 const BREAK_DELAY: Micros = 5 * MILLISECOND;
 /** Number of duplicate ACKs that signal a lost segment (RFC 5681, section 3.2). */
 const REPEATED_ACKS = 3;
@@ -175,6 +175,7 @@ export class TcpConnection {
   readonly #received = new Map<number, Data>();
   #isReading = false;
   #hasPeerEnded = false;
+  #hasReadEnd = false;
 
   constructor(stack: TcpStack, endpoints: Endpoints) {
     const isLocal = endpoints.peer === stack.owner.nodeId;
@@ -321,13 +322,7 @@ export class TcpConnection {
   #sendNext(type: 'data' | 'fin', bytes: string): void {
     if (type === 'fin') this.#hasSentEnd = true;
     const cut = type === 'data' ? this.#stack.takeBreak(bytes.length) : undefined;
-    if (cut?.how === 'close') {
-      this.#unsent = '';
-      this.#isCutOff = true;
-    } else if (cut !== undefined) {
-      this.#isBreaking = true;
-      this.#startTimer('break', BREAK_DELAY);
-    }
+    if (cut !== undefined) this.#beginBreak(cut.how);
     const segment: Data = {
       type,
       ...this.#address,
@@ -344,6 +339,14 @@ export class TcpConnection {
     this.#stopTimer('ack');
     this.#send(segment);
     if (!this.#timers.has('retransmit')) this.#startRetransmitTimer();
+  }
+
+  /** Stops sending after the current segment. The process finds out when the `break` timer fires. */
+  #beginBreak(how: 'close' | 'reset'): void {
+    if (how === 'close') this.#unsent = '';
+    this.#isCutOff = how === 'close';
+    this.#isBreaking = how === 'reset';
+    this.#startTimer('break', BREAK_DELAY);
   }
 
   /** Records the text around a segment, so that reports can redact a credential that is split across segments. */
@@ -499,6 +502,11 @@ export class TcpConnection {
     if (this.#takeNext('fin') !== undefined) {
       this.#hasPeerEnded = true;
       this.#sendAck();
+    }
+    // Whatever cuts off a connection closes both directions, even if the peer never answers.
+    const hasLearnedOfCut = this.#isCutOff && this.#isReading && !this.#timers.has('break');
+    if ((this.#hasPeerEnded || hasLearnedOfCut) && !this.#hasReadEnd) {
+      this.#hasReadEnd = true;
       this.#stack.owner.enter(() => this.events?.onEnd());
     }
     this.#forgetIfDone();
@@ -522,7 +530,7 @@ export class TcpConnection {
   startReading(): void {
     if (this.#isReading || this.isClosed) return;
     this.#isReading = true;
-    if (this.#received.size === 0) return;
+    if (this.#received.size === 0 && !this.#isCutOff) return;
     this.#stopTimer('ack');
     this.#startTimer('ack', 0);
   }
@@ -546,7 +554,7 @@ export class TcpConnection {
     this.#timers.delete(purpose);
     if (purpose === 'connect') this.#onConnectTimeout();
     else if (purpose === 'retransmit') this.#onRetransmitTimeout();
-    else if (purpose === 'break') this.breakBothEnds();
+    else if (purpose === 'break') this.#onBreakDue();
     else if (purpose === 'keepalive') this.#onKeepAliveDue();
     else if (purpose === 'call') this.interceptor?.onTimer?.();
     else this.#onAckDue();
@@ -580,6 +588,11 @@ export class TcpConnection {
       this.#send(this.#resetSegment);
       this.#fail('ETIMEDOUT');
     }
+  }
+
+  #onBreakDue(): void {
+    if (this.#isBreaking) this.breakBothEnds();
+    else this.#deliver();
   }
 
   #onConnectTimeout(): void {

@@ -377,6 +377,16 @@ it('does not deliver a 400 response for a request that a fault truncated', async
   expect((await runPrograms({ server, client }, { faults })).output['client']!.at(-1)).toBe('ECONNRESET');
 });
 
+it("closes the sender's side of a truncated connection too, even if the receiver never closes it", async () => {
+  const server = `import net from 'node:net';
+    net.createServer({ allowHalfOpen: true }, (socket) => socket.resume()).listen(80);`;
+  const client = `import net from 'node:net';
+    const socket = net.connect(80, 'server').on('end', () => console.log('end')).resume();
+    setTimeout(() => socket.write('hello'), 2000);`;
+  const faults: Fault[] = [{ kind: 'connection-reset', nodes: [1], closes: true, at: SECOND }];
+  expect((await runPrograms({ server, client }, { faults })).output['client']!.at(-1)).toBe('end');
+});
+
 it('accepts connections while the process is paused, and responds later', async () => {
   const { output } = await runPrograms(
     {
