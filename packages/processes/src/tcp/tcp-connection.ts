@@ -54,7 +54,7 @@ const MAX_ORPHAN_RETRIES = 8;
 /** Number of times a `syn` is retried, with exponential backoff starting at one second. */
 const MAX_CONNECT_RETRIES = 6;
 const ACK_DELAY: Micros = 20 * MILLISECOND;
-/** When a fault breaks a connection, the sender finds out this much later, so that its last data arrives first. */
+/** When a fault breaks a connection, its sender reads the end or the reset this much after its last data. */
 const BREAK_DELAY: Micros = 5 * MILLISECOND;
 /** Number of duplicate ACKs that signal a lost segment (RFC 5681, section 3.2). */
 const REPEATED_ACKS = 3;
@@ -341,12 +341,17 @@ export class TcpConnection {
     if (!this.#timers.has('retransmit')) this.#startRetransmitTimer();
   }
 
-  /** Stops sending after the current segment. The process finds out when the `break` timer fires. */
+  /** Stops sending after the current segment. The process reads the end or the reset when the `break` timer fires. */
   #beginBreak(how: 'close' | 'reset'): void {
-    if (how === 'close') this.#unsent = '';
-    this.#isCutOff = how === 'close';
-    this.#isBreaking = how === 'reset';
     this.#startTimer('break', BREAK_DELAY);
+    if (how === 'reset') {
+      this.#isBreaking = true;
+      return;
+    }
+    this.#isCutOff = true;
+    // The proxy has taken the rest of the bytes, and never passes them on.
+    this.#unsent = '';
+    this.#acknowledgedBytes = this.#writtenBytes;
   }
 
   /** Records the text around a segment, so that reports can redact a credential that is split across segments. */
@@ -440,7 +445,6 @@ export class TcpConnection {
     if (ack < this.#recoverBelow && ack >= this.#resent.below) this.#resendMore(ack);
     this.#sendQueued();
     if (this.#waiters.length > 0) this.#stack.owner.enter(() => this.#wakeWaiters());
-    if (this.#isCutOff && this.#inFlight.length === 0) this.#giveUpWaiters();
     this.#forgetIfDone();
   }
 
@@ -591,8 +595,9 @@ export class TcpConnection {
   }
 
   #onBreakDue(): void {
-    if (this.#isBreaking) this.breakBothEnds();
-    else this.#deliver();
+    if (!this.#isCutOff) return this.breakBothEnds();
+    this.#stack.owner.enter(() => this.#wakeWaiters());
+    this.#deliver();
   }
 
   #onConnectTimeout(): void {

@@ -387,6 +387,15 @@ it("closes the sender's side of a truncated connection too, even if the receiver
   expect((await runPrograms({ server, client }, { faults })).output['client']!.at(-1)).toBe('end');
 });
 
+it('completes a write that was waiting for room when a fault closed its connection', async () => {
+  const server = `import net from 'node:net'; net.createServer((socket) => socket.resume()).listen(80);`;
+  const client = `import net from 'node:net';
+    const socket = net.connect(80, 'server').on('close', () => console.log('closed')).resume();
+    setTimeout(() => socket.write('x'.repeat(1_000_000)), 2000);`;
+  const faults: Fault[] = [{ kind: 'connection-reset', nodes: [1], closes: true, at: SECOND }];
+  expect((await runPrograms({ server, client }, { faults })).output['client']!.at(-1)).toBe('closed');
+});
+
 it('accepts connections while the process is paused, and responds later', async () => {
   const { output } = await runPrograms(
     {
