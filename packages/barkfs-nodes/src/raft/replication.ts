@@ -256,8 +256,7 @@ function onMatch(core: RaftCore, state: RaftState, peer: NodeId, acknowledged: n
   if (match === before && (acknowledged < before || state.mode[peer] === 'snapshot')) return;
   state.matchIndex[peer] = match;
   const inflight = state.inflight[peer]!;
-  // Avoid `splice`, which would allocate an array for the removed items.
-  for (let count = core.rules.acknowledgedMessages(inflight, match); count > 0; count -= 1) inflight.shift();
+  removeFirst(inflight, core.rules.acknowledgedMessages(inflight, match));
   if (state.nextIndex[peer]! <= match) state.nextIndex[peer] = match + 1;
   if (state.mode[peer] !== 'replicate') {
     state.mode[peer] = 'replicate';
@@ -267,6 +266,12 @@ function onMatch(core: RaftCore, state: RaftState, peer: NodeId, acknowledged: n
   if (match !== before) advanceCommitIndex(core, state, match, host);
   fillPipeline(core, state, peer, host);
   if (peer === state.transferTarget) completeTransferIfCaughtUp(core, state, host);
+}
+
+/** Faster than `splice`, which allocates its result, and `shift`, which shrinks an array that soon grows again. */
+function removeFirst(list: number[], count: number): void {
+  for (let at = count; at < list.length; at += 1) list[at - count] = list[at]!;
+  for (let left = count; left > 0; left -= 1) list.pop();
 }
 
 export function onLogDurable(core: RaftCore, state: RaftState, durable: LogDurable, host: RaftHost): void {

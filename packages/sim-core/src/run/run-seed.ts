@@ -277,12 +277,13 @@ function networkCoverage({ counts }: Network): [string, number][] {
 function faultCoverage({ faults, fired }: FaultController, coverage: ReadonlyMap<string, number>): [string, number][] {
   const hasFired = new Set(fired);
   const unfired = new Map<string, number>();
-  const idle = new Map<string, number>();
-  faults.forEach(({ kind }, position) => {
-    if (!hasFired.has(position)) increase(unfired, `unfired/${kind}`);
-    else if (!coverage.has(`effect/${kind}`)) idle.set(`idle/${kind}`, 1);
-  });
-  return [...unfired, ...idle];
+  const firedKinds = new Set<string>();
+  faults.forEach(({ kind }, position) => (hasFired.has(position) ? firedKinds.add(kind) : increase(unfired, kind)));
+  const idle = [...firedKinds].filter((kind) => !coverage.has(`effect/${kind}`));
+  return [
+    ...[...unfired].map(([kind, count]): [string, number] => [`unfired/${kind}`, count]),
+    ...idle.map((kind): [string, number] => [`idle/${kind}`, 1]),
+  ];
 }
 
 /**

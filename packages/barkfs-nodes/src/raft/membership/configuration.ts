@@ -36,10 +36,10 @@ export function isJoint(configuration: Configuration): boolean {
 
 /** Whether the node is in either set of voters. */
 export function isVoter(configuration: Configuration, node: NodeId): boolean {
-  // Followers ask this for every message, and V8 doesn't inline `includes`.
   const { voters, outgoing } = configuration;
-  for (let at = 0; at < voters.length; at += 1) if (voters[at] === node) return true;
-  return outgoing.includes(node);
+  // Followers ask this for every message. Until the membership changes, a voter's position is its id.
+  if (node >= 0 && node < voters.length && voters[node] === node) return true;
+  return voters.includes(node) || outgoing.includes(node);
 }
 
 /** Returns all nodes that receive the log, in ascending order. */
