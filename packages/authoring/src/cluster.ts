@@ -6,6 +6,7 @@ import {
   type AnyProgram,
   type DurableView,
   type Micros,
+  type Narrator,
   type NodeId,
   type NodeKind,
   type NodeSpec,
@@ -19,6 +20,7 @@ import type { EndRule } from './checks/end-rules.ts';
 import type { Kit } from './checks/kit.ts';
 import type { RunRules } from './checks/property.ts';
 import { isReadyMadeClient } from './clients/client-program.ts';
+import { TRANSACTION_NARRATOR } from './clients/clients.ts';
 import { refuseForeignMessages } from './foreign-messages.ts';
 import { checkClock, checkDetails, checkProgram, detailed, isOnContract, isPlaced } from './groups.ts';
 import type { DetailedGroup, GroupProgram, Groups, OtherOptions, PerNode, PlacedProgram, Programs } from './groups.ts';
@@ -130,6 +132,7 @@ export class Cluster {
       const { count: _count, names: _names, versions = {}, options = null, clock, ...nodeDetails } = details;
       const given = programs[group] as GroupProgram;
       const program = compile(given, group);
+      const narrator = narratorOf(given);
       const compiled = Object.entries(versions).map(([name, version]): [string, ProgramVersion] => [
         name,
         isProgram(version) ? { program: compile(version, group) } : { program, options: version.withOptions },
@@ -139,7 +142,7 @@ export class Cluster {
         program,
         options: forNode(options, position, id),
         ...(clock && { clock: checkClock(forNode(clock, position, id), group) }),
-        ...(isPlaced(given) && given.narrator !== undefined ? { narrator: given.narrator } : {}),
+        ...(narrator && { narrator }),
         ...nodeDetails,
         ...(moments && { moments }),
         ...(compiled.length === 0 ? {} : { versions: Object.fromEntries(compiled) }),
@@ -338,4 +341,10 @@ function isStub(program: GroupProgram): boolean {
 
 function messageTypesOf(program: GroupProgram): readonly string[] {
   return isPlaced(program) || isOnContract(program) ? program.messageTypes : Object.keys(program.on ?? {});
+}
+
+/** Returns the narrator that a program comes with, if any. */
+function narratorOf(program: GroupProgram): Narrator | undefined {
+  if (isPlaced(program)) return program.narrator;
+  return 'records' in program && program.records === 'transactions' ? TRANSACTION_NARRATOR : undefined;
 }

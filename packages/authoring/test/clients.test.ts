@@ -117,6 +117,16 @@ const ticketServer: Apply = (data) => (data.tickets += 1);
 
 const forget: Apply = () => null;
 
+it('lists the valid outcomes if an answer has another one', () => {
+  const client = registerClients<any>({
+    ...options,
+    answers: { answer: ({ id }) => ({ id, outcome: 'abort' as any }) },
+  });
+  expect(() => findViolation(client, () => ({ value: null }), registerServer, linearizable())).toThrow(
+    `returned the outcome "abort": expected 'ok', 'refused'`,
+  );
+});
+
 describe.each([
   {
     kind: 'registerClients',

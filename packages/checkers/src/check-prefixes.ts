@@ -1,8 +1,21 @@
 /** Finds the first impossible result in a history. */
-import { isPending, type Operation } from './history/operation.ts';
+import { byReturn, isPending, type Operation } from './history/operation.ts';
 import type { Specification } from './models/specification.ts';
 import { checkHistory } from './registers/check-registers.ts';
 import type { LinearizabilityOptions, LinearizabilityVerdict } from './linearizability/check-linearizability.ts';
+
+/** What any checker says about a history. */
+export type HistoryVerdict =
+  | { readonly verdict: 'ok' }
+  | { readonly verdict: 'unknown'; readonly reason: string }
+  | {
+      readonly verdict: 'violation';
+      /** An operation by whose response the history had become impossible. */
+      readonly blocked: Operation;
+      /** The operations that prove it. */
+      readonly witness: readonly Operation[];
+      readonly explanation: string;
+    };
 
 /**
  * Checks whether a history is linearizable. If it isn't, returns the verdict for the shortest non-linearizable prefix,
@@ -18,14 +31,39 @@ export function checkPrefixes(
   specification: Specification,
   options: LinearizabilityOptions = {},
 ): LinearizabilityVerdict {
-  const verdict = checkHistory(operations, specification, options);
-  if (verdict.verdict !== 'violation' || isPending(verdict.blocked)) return verdict;
-  const earlier = checkPrefixes(historyBefore(verdict.part, verdict.blocked.returnedOrder), specification, options);
-  return earlier.verdict === 'violation' ? earlier : verdict;
+  return findFirstViolation(operations, (prefix) => checkHistory(prefix, specification, options));
+}
+
+/** Checks the whole history. If that's a violation, returns the verdict for the shortest prefix that is one too. */
+export function findFirstViolation<Verdict extends HistoryVerdict>(
+  operations: readonly Operation[],
+  check: (prefix: readonly Operation[]) => Verdict,
+): Verdict {
+  let first = check(operations);
+  if (first.verdict !== 'violation' || isPending(first.blocked)) return first;
+  const responses = operations.filter((operation) => !isPending(operation)).sort(byReturn);
+  const countUpTo = ({ returnedOrder }: Operation): number =>
+    responses.findLastIndex((response) => response.returnedOrder <= returnedOrder) + 1;
+  // A binary search over the number of responses.
+  let possible = 0;
+  let impossible = countUpTo(first.blocked);
+  let count = responses.length;
+  while (impossible - possible > 1) {
+    // If the checker has singled out a response, that one is usually the first.
+    count = impossible < count ? impossible - 1 : (possible + impossible) >> 1;
+    const verdict = check(historyBefore(operations, responses[count]!.returnedOrder));
+    if (verdict.verdict === 'violation') {
+      first = verdict;
+      impossible = Math.min(count, countUpTo(verdict.blocked));
+    } else {
+      possible = count;
+    }
+  }
+  return first;
 }
 
 /** Returns the history up to position `order`. Operations that hadn't returned by then become pending. */
-function historyBefore(operations: readonly Operation[], order: number): Operation[] {
+export function historyBefore(operations: readonly Operation[], order: number): Operation[] {
   return operations
     .filter(({ invokedOrder }) => invokedOrder < order)
     .map((operation) => (operation.returnedOrder < order ? operation : { ...operation, returnedOrder: Infinity }));

@@ -241,11 +241,11 @@ describe('an invalid file', () => {
         '{:type :ok, :f :add, :value 1}\n' +
         '{:type :invoke, :f :read}\n' +
         '{:type :ok, :f :read, :value "x"}',
-      /^line 3: operation 1 \(read\) returned "x"; expected a list/,
+      /^line 3: op1 \(read\) returned "x"; expected a list/,
     ],
     [
       '{:type :invoke, :f :append, :key 1, :value #{2}}',
-      /^line 1: operation 0 \(append\) has the argument #\{2\}; expected a string to append/,
+      /^line 1: op0 \(append\) has the argument #\{2\}; expected a string to append/,
     ],
     ['[x:=1 y==1]\n[x=1]', /^line 2: invalid step x=1; expected x:=1, x==1 or x==\?/],
     [
@@ -260,7 +260,7 @@ describe('an invalid file', () => {
     expect(problem(EDN, { format: 'xml' })).toMatch(/unknown format "xml"; expected one of jsonl, edn/);
     expect(problem(EDN, { model: 'tree' })).toMatch(/unknown model "tree"; expected one of register/);
     expect(problem(EDN, { model: 'queue' })).toMatch(
-      /^line 1: operation 0 \(write\) is not part of the model queue; expected one of enqueue, dequeue/,
+      /^line 1: op0 \(write\) is not part of the model queue; expected one of enqueue, dequeue/,
     );
   });
 });

@@ -52,7 +52,7 @@ describe('a value that was written twice', () => {
     );
     expect(checkReadWriteRegister(registers)).toMatchObject({
       verdict: 'unknown',
-      reason: expect.stringContaining('T0 and T2 both write 1 to "x"'),
+      reason: expect.stringContaining('op0 and op2 both write 1 to "x"'),
     });
     const lists = transactionsOf(
       [
@@ -63,7 +63,7 @@ describe('a value that was written twice', () => {
     );
     expect(checkListAppend(lists)).toMatchObject({
       verdict: 'unknown',
-      reason: expect.stringContaining('T0 and T1 both write 1 to "x"'),
+      reason: expect.stringContaining('op0 and op1 both write 1 to "x"'),
     });
   });
 });
@@ -230,7 +230,7 @@ describe('list-append', () => {
       ),
     ).anomalies;
     expect(anomaly!.transactions.map(({ id }) => id).sort()).toEqual([0, 1]);
-    expect(anomaly!.explanation).toMatch(/T0 overwrote what was read by T1 .*T1 read from T0/);
+    expect(anomaly!.explanation).toMatch(/op1 read "y" without op0's 1; op1 read from op0/);
   });
 });
 
@@ -286,7 +286,7 @@ describe('rw-register', () => {
   it('allows values from before the history, with a note', () => {
     const report = checkReadWriteRegister(transactionsOf([[0, 1, 9, 'r x 3']], false));
     expect(report).toMatchObject({ verdict: 'ok', anomalies: [] });
-    expect(report.notes[0]).toMatch(/T0 read "x" = 3, which was never written/);
+    expect(report.notes[0]).toMatch(/op0 read "x" = 3, which was never written/);
   });
 
   it('reports two updates that each read the other', () => {

@@ -1,23 +1,23 @@
 /** Ready-made checks for client-visible behavior, based on the operations that clients record. */
-import { checkPrefixes, consistencyTable, isPending, type Operation, type Specification } from '@barksim/checkers';
-import { byReturn, checkListAppend, type Transaction } from '@barksim/checkers/internal';
+import { consistencyTable, isPending, type Operation, type Specification } from '@barksim/checkers';
 import {
-  ContractError,
-  formatMicros,
-  type EventPosition,
-  type History,
-  type Micros,
-  type OperationRecord,
-  type ViolationEvents,
-  type WorldView,
-} from '@barksim/sim-core';
+  byReturn,
+  checkHistory,
+  checkTransactions,
+  LIST_TRANSACTIONS,
+  TRANSACTION_LEVELS,
+  type HistoryVerdict,
+  type TransactionLevel,
+} from '@barksim/checkers/internal';
+import { ContractError, formatMicros, type Micros, type OperationRecord, type WorldView } from '@barksim/sim-core';
 import * as s from '@barksim/sim-core/schema';
-import { holdsLock, type TransactionStep } from '../clients/clients.ts';
+import { holdsLock } from '../clients/clients.ts';
 import { DURATION, limitToMicros, type Duration } from '../duration.ts';
 import type { NodeView } from '../node-view.ts';
 import type { Check } from './check.ts';
+import { judgeHistory, operationsOf, type HistoryChecker } from './judge-history.ts';
 import { checkOf } from './property-checks.ts';
-import type { Finding, Moment, Property, RunFacts } from './property.ts';
+import type { Moment, Property, RunFacts } from './property.ts';
 
 /** Number of search steps after which a check gives up. */
 const MAX_STEPS = 1_000_000;
@@ -46,10 +46,12 @@ const SEQUENTIAL = {
  */
 export function linearizable(model?: Specification): Check {
   return checkOf(
-    historyProperty(LINEARIZABLE, model, (operations, specification) =>
-      checkPrefixes(operations, specification, { maxSteps: MAX_STEPS }),
-    ),
+    historyProperty(LINEARIZABLE, (run) => linearizability(model ?? modelOfClients(LINEARIZABLE.name, run))),
   );
+}
+
+function linearizability(model: Specification): HistoryChecker {
+  return { model, check: (operations) => checkHistory(operations, model, { maxSteps: MAX_STEPS }) };
 }
 
 /**
@@ -63,15 +65,20 @@ export function linearizable(model?: Specification): Check {
  */
 export function sequentiallyConsistent(model?: Specification): Check {
   return checkOf(
-    historyProperty(SEQUENTIAL, model, (operations, specification) => {
-      const table = consistencyTable(operations, specification, { maxSteps: MAX_STEPS });
-      const { holds, explanation = '', witness = [] } = table.find((row) => row.model === 'sequential')!;
-      if (holds === 'yes') return { verdict: 'ok' };
-      return holds === 'no'
-        ? { verdict: 'violation', explanation, witness }
-        : { verdict: 'unknown', reason: explanation };
+    historyProperty(SEQUENTIAL, (run) => {
+      const specification = model ?? modelOfClients(SEQUENTIAL.name, run);
+      return { model: specification, check: (operations) => checkSequentialOrder(operations, specification) };
     }),
   );
+}
+
+function checkSequentialOrder(operations: readonly Operation[], model: Specification): HistoryVerdict {
+  const table = consistencyTable(operations, model, { maxSteps: MAX_STEPS });
+  const { holds, explanation = '', witness = [] } = table.find((row) => row.model === 'sequential')!;
+  if (holds === 'yes') return { verdict: 'ok' };
+  if (holds === 'unknown') return { verdict: 'unknown', reason: explanation };
+  const completed = witness.filter((operation) => !isPending(operation));
+  return { verdict: 'violation', explanation, witness, blocked: completed.sort(byReturn).at(-1)! };
 }
 
 /**
@@ -85,18 +92,23 @@ export function sequentiallyConsistent(model?: Specification): Check {
  */
 export function noLostWrites(model?: Specification): Check {
   const name = 'no acknowledged write is lost';
-  const property = historyProperty({ name, harm: 'loss' }, model, (operations, specification) => {
-    const reads = operations.filter((each) => specification.isObserver(each) && !isPending(each));
-    const lastReads = new Map(reads.toSorted(byReturn).map((read) => [read.key, read]));
-    const kept = operations.filter((each) => !specification.isObserver(each) || lastReads.get(each.key) === each);
-    return checkPrefixes(kept, specification, { maxSteps: MAX_STEPS });
+  const property = historyProperty({ name, harm: 'loss' }, (run) => {
+    const specification = model ?? modelOfClients(name, run);
+    return {
+      ...linearizability(specification),
+      select(operations) {
+        const reads = operations.filter((each) => specification.isObserver(each) && !isPending(each));
+        const lastReads = new Map(reads.toSorted(byReturn).map((read) => [read.key, read]));
+        return operations.filter((each) => !specification.isObserver(each) || lastReads.get(each.key) === each);
+      },
+    };
   });
   return checkOf({
     ...property,
     applies(moment, run) {
       if (!hasCompleted()(moment)) return false;
       const specification = model ?? modelOfClients(name, run);
-      return operationsOf(moment.history, specification).some(
+      return operationsOf(moment.history.operations, specification).some(
         (each) => !isPending(each) && specification.isObserver(each),
       );
     },
@@ -104,29 +116,36 @@ export function noLostWrites(model?: Specification): Check {
 }
 
 /**
- * Checks that transactions have the same effect as if they ran one after the other. Use it with `transactionClients`.
+ * Checks that transactions have the same effect as if each ran at one instant between its request and its response
+ * (strict serializability). Use it with `transactionClients`. A transaction that timed out may commit later.
+ *
+ * Pass `level` if your database promises less. Only the `strict` level and `strong-snapshot-isolation` respect real
+ * time. The others allow stale reads, and so they can't tell a lost write from a late one.
  *
  * @example
  * import { serializable } from 'barksim';
  *
  * const checks = [serializable()];
+ * const checksThatAllowWriteSkew = [serializable({ level: 'strong-snapshot-isolation' })];
  */
-export function serializable(): Check {
-  return checkOf({
+export function serializable(options: { readonly level?: TransactionLevel } = {}): Check {
+  s.checkOptions(options, s.object({ level: s.oneOf(TRANSACTION_LEVELS) }), 'serializable()');
+  const { level = 'strict-serializable' } = options;
+  const described = {
     name: 'serializable',
     isReadyMade: true,
     harm: 'impossible-result',
-    expected: 'the transactions have the same effect as if they ran one after the other',
-    isChecked: 'at the end',
-    applies: hasCompleted(),
-    check(_nodes, { history }) {
-      const report = checkListAppend(history.operations.map(transactionOf), { model: 'serializable' });
-      if (report.verdict === 'unknown') return { seen: report.reason ?? '', isUndecided: true };
-      const [anomaly] = report.anomalies;
-      if (report.verdict === 'ok' || anomaly === undefined) return undefined;
-      return { seen: anomaly.explanation, ...lastReturned(history, anomaly.transactions) };
-    },
-  });
+    expected:
+      level === 'strict-serializable'
+        ? 'each transaction takes effect at one instant between its request and its response'
+        : `the transactions satisfy the level '${level}'`,
+  } as const;
+  return checkOf(
+    historyProperty(described, () => ({
+      model: LIST_TRANSACTIONS,
+      check: (operations, refused) => checkTransactions(operations, refused, level),
+    })),
+  );
 }
 
 /**
@@ -255,29 +274,15 @@ function hasCompleted(f?: string): (moment: Moment) => boolean {
     history.operations.some(({ outcome, operation }) => outcome === 'ok' && (f === undefined || operation.f === f));
 }
 
-type HistoryVerdict =
-  | { readonly verdict: 'ok' }
-  | { readonly verdict: 'unknown'; readonly reason: string }
-  | { readonly verdict: 'violation'; readonly explanation: string; readonly witness: readonly Operation[] };
-
 function historyProperty(
-  described: Pick<Property, 'name' | 'expected' | 'harm' | 'isPrefixClosed'>,
-  model: Specification | undefined,
-  decide: (operations: readonly Operation[], specification: Specification) => HistoryVerdict,
+  described: Pick<Property, 'name' | 'expected' | 'harm' | 'isPrefixClosed' | 'isReadyMade'>,
+  checkerFor: (run: RunFacts) => HistoryChecker,
 ): Property {
   return {
     ...described,
     isChecked: 'at the end',
     applies: hasCompleted(),
-    check(_nodes, { history, view }, run): Finding | undefined {
-      const specification = model ?? modelOfClients(described.name, run);
-      const operations = operationsOf(history, specification);
-      let verdict = decide(operations, specification);
-      if (verdict.verdict === 'violation') verdict = decide(withNames(operations, history, view), specification);
-      if (verdict.verdict === 'ok') return undefined;
-      if (verdict.verdict === 'unknown') return { seen: verdict.reason, isUndecided: true };
-      return { seen: verdict.explanation, ...lastReturned(history, verdict.witness) };
-    },
+    check: (_nodes, { view }, run) => judgeHistory(view, checkerFor(run)),
   };
 }
 
@@ -287,87 +292,12 @@ function modelOfClients(property: string, { programs }: RunFacts): Specification
   );
   const model = models.find((each) => typeof each === 'object');
   if (model !== undefined) return model;
+  if (models.length > 0)
+    throw new ContractError(
+      `cannot check '${property}' for transactions: use serializable(), which also finds lost writes and stale reads`,
+    );
   throw new ContractError(
     `cannot check '${property}': the data type is unknown; use clients such as storeClients(), ` +
       'or pass a model, as in linearizable(keyValue())',
   );
-}
-
-function operationsOf({ operations }: History, { hasNamedArguments }: Specification): Operation[] {
-  return operations
-    .filter(({ outcome }) => outcome !== 'failed')
-    .map(({ id, client, operation: { f, ...fields }, invokedOrder, outcome, result, returnedOrder }) => {
-      const { key, value, expected } = hasNamedArguments === true ? { value: fields } : fields;
-      const end = outcome === 'ok' ? returnedOrder : Infinity;
-      return { id, client, f, key, value, expected, result, invokedOrder, returnedOrder: end };
-    });
-}
-
-/** Adds client names and virtual times to the operations, for use in explanations. */
-function withNames(operations: readonly Operation[], history: History, view: WorldView): Operation[] {
-  const records = new Map(history.operations.map((record) => [record.id, record]));
-  return operations.map((operation) => {
-    const { client, invokedAtMicros, returnedAtMicros } = records.get(operation.id as number) as OperationRecord;
-    const times = [formatMicros(invokedAtMicros), formatMicros(returnedAtMicros)] as const;
-    return { ...operation, client: view.nameOf(client), times };
-  });
-}
-
-/** Locates a violation at the last response among the conflicting operations, which is when it became certain. */
-function lastReturned(history: History, witness: readonly Pick<Operation, 'id' | 'returnedOrder'>[]): Partial<Finding> {
-  const last = witness
-    .filter((operation) => !isPending(operation))
-    .toSorted(byReturn)
-    .at(-1);
-  if (last === undefined) return {};
-  const involved = history.operations.filter(({ id }) => witness.some((one) => one.id === id));
-  return { ...contradictionOf(history, last, witness), nodes: [...new Set(involved.map(({ client }) => client))] };
-}
-
-/**
- * Returns the events to attach to a violation. `wrong` is the operation with the impossible result, and `witness` lists
- * the operations that prove it impossible. The violation is placed at the response to `wrong`. The evidence is the last
- * response to a `witness` operation before `wrong` started, such as the write that a stale read missed. The run's HTML
- * page highlights the `witness` operations.
- *
- * @example
- * import { contradictionOf, type Reporter, type WorldView } from 'barksim/protocols';
- *
- * function reportStaleRead({ history }: WorldView, report: Reporter, read: { id: number }, write: { id: number }) {
- *   report.violation('fresh reads', 'the last value', 'an old one', [], contradictionOf(history, read, [read, write]));
- * }
- */
-export function contradictionOf(
-  { operations }: History,
-  wrong: Pick<Operation, 'id'>,
-  witness: readonly Pick<Operation, 'id'>[],
-): (ViolationEvents & { readonly at: EventPosition }) | undefined {
-  const record = operations.find(({ id }) => id === wrong.id);
-  if (record === undefined) return undefined;
-  const earlier = operations
-    .filter(({ id, outcome, returnedOrder }) => {
-      const isInvolved = outcome === 'ok' && witness.some((one) => one.id === id);
-      return isInvolved && returnedOrder < record.invokedOrder;
-    })
-    .toSorted(byReturn)
-    .at(-1);
-  return {
-    at: { eventIndex: record.returnedEventIndex, atMicros: record.returnedAtMicros },
-    ...(earlier === undefined ? {} : { evidence: earlier.returnedEventIndex }),
-    about: witness.map(({ id }) => ({ type: 'operation', id })),
-  };
-}
-
-const TRANSACTION_OUTCOMES = { ok: 'committed', failed: 'aborted', unknown: 'unknown', open: 'unknown' } as const;
-
-function transactionOf({ id, client, operation, outcome, result, ...order }: OperationRecord): Transaction {
-  const steps = (outcome === 'ok' ? result : operation.value) as readonly TransactionStep[];
-  return {
-    id,
-    session: client,
-    outcome: TRANSACTION_OUTCOMES[outcome],
-    steps: steps.map(([f, key, value]) => ({ f, key, value: outcome === 'ok' || f === 'append' ? value : undefined })),
-    invokedOrder: order.invokedOrder,
-    returnedOrder: outcome === 'ok' ? order.returnedOrder : Infinity,
-  };
 }

@@ -103,6 +103,9 @@ const OPTIONS = s.object<ClientOptions<any, any>>(
   { required: ['request', 'answers'] },
 );
 
+const OUTCOMES: readonly Answer['outcome'][] = ['ok', 'refused', 'retry'];
+const OUTCOME_HINT = "'ok', 'refused' if the operation didn't take effect and never will, or 'retry'";
+
 const DEFAULT_TIMEOUT: Micros = 50 * MILLISECOND;
 const DEFAULT_ATTEMPTS = 10;
 /** Probability that a client takes a long pause (up to a second), in parts per million. */
@@ -178,6 +181,8 @@ export function createClient<Request extends ClientRequest, Message extends Type
     const { id, result = null, outcome = 'ok' } = answer;
     if (id === undefined)
       refuseResult(`answers.${type}`, "returned no `id`: include the request's `id` in the reply, and return it");
+    if (!OUTCOMES.includes(outcome))
+      refuseResult(`answers.${type}`, `returned the outcome ${JSON.stringify(outcome)}: expected ${OUTCOME_HINT}`);
     if (state.current === null) return;
     if (typeof id !== typeof state.current.id) noteIdType(node, typeof id, typeof state.current.id);
     if (state.current.id !== id) return;

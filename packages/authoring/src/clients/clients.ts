@@ -1,6 +1,7 @@
 /** Ready-made clients for common data types. The seed determines their requests. */
 import { casRegister, counter, keyValue, mutex, queue, setModel } from '@barksim/checkers';
-import type { ClientMix, RandomStream, Typed } from '@barksim/sim-core';
+import { describeValue } from '@barksim/checkers/internal';
+import type { ClientMix, Narrator, RandomStream, Typed } from '@barksim/sim-core';
 import type { Program } from '../program.ts';
 import {
   createClient,
@@ -281,4 +282,22 @@ export function transactionClients<Message extends Typed>({
     },
     options,
   );
+}
+
+/** Shows a transaction as `txn append x "a", read y -> y is ["b"]`. */
+export const TRANSACTION_NARRATOR: Narrator = {
+  operation({ f, value: steps }) {
+    if (!isListOfSteps(steps)) return `${f} ${describeValue(steps)}`;
+    const texts = steps.map(([f, key, value]) => (f === 'r' ? `read ${key}` : `${f} ${key} ${describeValue(value)}`));
+    return `${f} ${texts.join(', ')}`;
+  },
+  result(steps) {
+    if (!isListOfSteps(steps)) return describeValue(steps);
+    const reads = steps.filter(([f]) => f === 'r').map(([, key, list]) => `${key} is ${describeValue(list)}`);
+    return reads.length === 0 ? 'ok' : reads.join(', ');
+  },
+};
+
+function isListOfSteps(value: unknown): value is readonly TransactionStep[] {
+  return Array.isArray(value) && value.length > 0 && value.every(Array.isArray);
 }

@@ -33,7 +33,7 @@ export type { DurableView, Observer, OperationRecord, Reporter, WorldView } from
 export type { Harm, Harms } from '@barksim/sim-core';
 export type { Holder, HeldItem, NarratedEvent, Narrator, Sentence } from '@barksim/sim-core';
 export { counted } from '@barksim/sim-core';
-export { contradictionOf } from '../checks/history-properties.ts';
+export { contradictionOf } from '../checks/judge-history.ts';
 export type { CreateObserver } from '../checks/observers.ts';
 export type { LivenessCore } from '@barksim/sim-core';
 export type { LivenessOptions } from '../checks/liveness.ts';

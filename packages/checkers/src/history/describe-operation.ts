@@ -4,10 +4,14 @@ import { isPending, type Operation } from './operation.ts';
 const MAX_LENGTH = 72;
 const MAX_LISTED = 6;
 
-/** Formats a value, replacing the middle with an ellipsis if it is too long. */
+/** Formats a value, replacing the middle with an ellipsis if it is too long. A list loses whole elements. */
 export function describeValue(value: unknown): string {
   const text = fullText(value);
-  return text.length <= MAX_LENGTH ? text : `${text.slice(0, MAX_LENGTH / 2)}…${text.slice(-MAX_LENGTH / 2)}`;
+  if (text.length <= MAX_LENGTH) return text;
+  if (!Array.isArray(value)) return `${text.slice(0, MAX_LENGTH / 2)}…${text.slice(-MAX_LENGTH / 2)}`;
+  const shown = value.length > 4 ? [value[0], ...value.slice(-2)].map(describeValue) : value.map(describeValue);
+  if (shown.length < value.length) shown.splice(1, 0, `(${value.length - shown.length} more)`);
+  return `[${shown.join(' ')}]`;
 }
 
 function fullText(value: unknown): string {
@@ -48,11 +52,11 @@ export function describeCall(operation: Operation): string {
 }
 
 /** Formats an operation as `op12 (read -> 7, called by client 3 at 40, returned at 44)`. */
-export function describeOperation(operation: Operation): string {
+export function describeOperation(operation: Operation, call: string = describeCall(operation)): string {
   const { id, client, invokedOrder, returnedOrder, times = [invokedOrder, returnedOrder] } = operation;
   const end = isPending(operation) ? 'outcome unknown' : `returned at ${times[1]}`;
   const name = typeof client === 'number' ? `client ${client}` : client;
-  return `op${id} (${describeCall(operation)}, called by ${name} at ${times[0]}, ${end})`;
+  return `op${id} (${call}, called by ${name} at ${times[0]}, ${end})`;
 }
 
 /** Like `describeOperation`, but omits the key. Used when all operations in an explanation share a key. */

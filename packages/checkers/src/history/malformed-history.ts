@@ -17,7 +17,7 @@ export function malformedOperation(
   problem: string,
   expected: string,
 ): MalformedHistory {
-  return new MalformedHistory(line, `operation ${id} (${f}) ${problem}`, expected);
+  return new MalformedHistory(line, `op${id} (${f}) ${problem}`, expected);
 }
 
 const MAX_QUOTE_LENGTH = 100;

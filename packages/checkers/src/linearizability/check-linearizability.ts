@@ -84,7 +84,10 @@ export function independentParts(
   return [...keys.values()].flatMap((part) => specification.split?.(part) ?? [part]);
 }
 
-export function validateOperations(operations: readonly Operation[], specification: Specification): void {
+export function validateOperations(
+  operations: readonly Operation[],
+  specification: Pick<Specification, 'name' | 'functions' | 'validate'>,
+): void {
   const { functions, name } = specification;
   for (const operation of operations) {
     if (!functions.includes(operation.f))

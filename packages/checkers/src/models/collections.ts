@@ -39,8 +39,12 @@ export function setModel(): Specification<Elements> {
     },
     validate: (operation) => {
       const { f, result } = operation;
-      if (f !== 'read' || isPending(operation) || Array.isArray(result) || result instanceof Set) return;
-      throw malformedOperation(operation, `returned ${describeValue(result)}`, 'the list of all elements');
+      if (f !== 'read' || isPending(operation) || result instanceof Set) return;
+      if (!Array.isArray(result))
+        throw malformedOperation(operation, `returned ${describeValue(result)}`, 'the list of all elements');
+      const repeated = [...groupBy(result, canonicalText).values()].find((copies) => copies.length > 1);
+      if (repeated !== undefined)
+        throw malformedOperation(operation, `returned ${describeValue(repeated[0])} twice`, 'each element once');
     },
     describeState: (state) => `{${state.join(' ')}}`,
   };

@@ -172,7 +172,7 @@ function operationsOf({ nodes }: SessionHistory, cycle: readonly OrderEdge[]): S
 }
 
 function explain(witness: readonly Operation[], { cycle, history }: ModelFinding): string {
-  const described = `Operations: ${witness.map(describeOperation).join('; ')}.`;
+  const described = `Operations: ${witness.map((each) => describeOperation(each)).join('; ')}.`;
   if (cycle === undefined)
     return `No interleaving of the clients' operations explains the results of all reads. ${described}`;
   const label = (node: number): string =>

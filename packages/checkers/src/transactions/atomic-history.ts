@@ -42,10 +42,12 @@ export function atomicHistory(transactions: readonly Transaction[]): AtomicHisto
     ([index, { outcome }]) => outcome === 'committed' || (outcome === 'unknown' && seen.has(index)),
   );
   const nodeOf = new Map<number | undefined, number>(included.map(([index], position) => [index, position + 1]));
-  const sessions = new Map<number | string, number[]>();
+  const sessions = new Map<unknown, number[]>();
   const nodes: TransactionNode[] = [{ transaction: undefined, previous: INITIAL, reads: [], writes: new Set() }];
   for (const [index, transaction] of included) {
-    const session = addToGroup(sessions, transaction.session, nodes.length);
+    // A transaction that timed out may commit after its client's next one, so it gets its own session.
+    const owner = transaction.outcome === 'unknown' ? transaction : transaction.session;
+    const session = addToGroup(sessions, owner, nodes.length);
     nodes.push({
       transaction,
       previous: session.at(-2) ?? INITIAL,

@@ -30,12 +30,37 @@ const WEAKEST_FORBIDDING: Readonly<Record<string, ConsistencyModel>> = {
   'G2-item': 'serializable',
 };
 
-function weakestForbidding(anomaly: string): ConsistencyModel {
-  if (anomaly.endsWith('-realtime')) return 'strict-serializable';
-  if (anomaly.endsWith('-process')) return 'strong-session-serializable';
-  return WEAKEST_FORBIDDING[anomaly] ?? 'strict-serializable';
-}
+/** What else orders transactions, weakest first: nothing, their sessions, or real time. Named as in an anomaly. */
+const ORDERS = ['', '-process', '-realtime'] as const;
 
-export function forbids(model: ConsistencyModel, anomaly: string): boolean {
-  return CONSISTENCY_MODELS.indexOf(weakestForbidding(anomaly)) <= CONSISTENCY_MODELS.indexOf(model);
+/** Splits the models that have an order into their two parts. The names are Jepsen's. */
+const ORDERED_MODELS = {
+  'strong-session-snapshot-isolation': ['snapshot-isolation', '-process'],
+  'strong-snapshot-isolation': ['snapshot-isolation', '-realtime'],
+  'strong-session-serializable': ['serializable', '-process'],
+  'strict-serializable': ['serializable', '-realtime'],
+} as const;
+
+/** The levels that a run's transactions can be checked for. */
+export const TRANSACTION_LEVELS = [
+  'strict-serializable',
+  'strong-session-serializable',
+  'serializable',
+  'strong-snapshot-isolation',
+  'strong-session-snapshot-isolation',
+  'snapshot-isolation',
+  'read-committed',
+] as const;
+
+/** An isolation level. `strict` and `strong` levels respect real time, and `strong-session` ones each client's order. */
+export type TransactionLevel = (typeof TRANSACTION_LEVELS)[number];
+
+export function forbids(model: ConsistencyModel | TransactionLevel, anomaly: string): boolean {
+  const [isolation, order] = ORDERED_MODELS[model as keyof typeof ORDERED_MODELS] ?? [model, ''];
+  const neededOrder = ORDERS.findLast((suffix) => anomaly.endsWith(suffix))!;
+  const neededIsolation = WEAKEST_FORBIDDING[anomaly.slice(0, anomaly.length - neededOrder.length)] ?? 'serializable';
+  return (
+    CONSISTENCY_MODELS.indexOf(neededIsolation) <= CONSISTENCY_MODELS.indexOf(isolation) &&
+    ORDERS.indexOf(neededOrder) <= ORDERS.indexOf(order)
+  );
 }

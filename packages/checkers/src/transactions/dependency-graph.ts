@@ -11,7 +11,7 @@
  *
  * A `-process` or `-realtime` suffix means that the cycle also relies on session order or real-time order.
  */
-import { describeTransaction, nameOf, type Anomaly, type Transaction } from './transaction.ts';
+import { nameOf, type Anomaly, type Transaction } from './transaction.ts';
 
 /** Bit flags for the kinds of dependency. */
 export const WRITE_WRITE = 1;
@@ -30,13 +30,22 @@ const VERBS: Readonly<Record<number, string>> = {
   [REAL_TIME]: 'started after the end of',
 };
 
+/** Says that `later` follows `earlier` in a list. Without `earlier`, it follows everything that a read returned. */
+export interface ListStep {
+  readonly list: string;
+  readonly earlier?: string;
+  readonly later: string;
+  /** Whether no read shows `later`, so that it can only follow the whole list. */
+  readonly isUnseen: boolean;
+}
+
 /** An edge that requires transaction `from` to come before `to`. */
 interface Dependency {
   readonly from: number;
   readonly to: number;
   readonly kind: number;
   /** The key and value that cause the dependency. Empty for session and real-time edges. */
-  readonly about: string;
+  readonly cause: string | ListStep;
 }
 
 /** The kinds of cycle. Each starts with a `first` edge and continues with `rest` edges. */
@@ -66,10 +75,10 @@ export class DependencyGraph {
   }
 
   /** Adds an edge, unless one of its transactions is unknown. */
-  add(from: number | undefined, to: number | undefined, kind: number, about = ''): void {
+  add(from: number | undefined, to: number | undefined, kind: number, cause: string | ListStep = ''): void {
     if (from === undefined || to === undefined || from === to) return;
     this.#kinds |= kind;
-    this.#outgoing[from]!.push({ from, to, kind, about });
+    this.#outgoing[from]!.push({ from, to, kind, cause });
   }
 
   addSessionOrder(): void {
@@ -77,7 +86,8 @@ export class DependencyGraph {
     for (const [node, { session, outcome }] of this.#transactions.entries()) {
       if (outcome === 'aborted') continue;
       this.add(last.get(session), node, PROCESS);
-      last.set(session, node);
+      // A transaction that timed out may commit after the session's next one.
+      if (outcome === 'committed') last.set(session, node);
     }
   }
 
@@ -118,16 +128,34 @@ export class DependencyGraph {
     return edges === undefined ? [] : [this.#explain('G2-item-realtime', edges)];
   }
 
-  #explain(name: string, edges: readonly Dependency[]): Anomaly {
+  #explain(name: string, cycle: readonly Dependency[]): Anomaly {
     const all = this.#transactions;
-    const transactions = edges.map(({ from }) => all[from]!);
-    const reasons = edges.map(({ from, to, kind, about }) => {
-      const place = about === '' ? '' : ` (${about})`;
-      return `${nameOf(all[to]!)} ${VERBS[kind]} ${nameOf(all[from]!)}${place}`;
-    });
-    const described = transactions.map(describeTransaction).join('; ');
-    const explanation = `${name}: the transactions form a cycle. ${reasons.join('; ')}. ${described}.`;
-    return { name, transactions, explanation };
+    const edges: Dependency[] = [];
+    for (const edge of cycle) {
+      const joined = edges.length > 0 ? this.#join(edges.at(-1)!, edge) : undefined;
+      if (joined !== undefined) edges.pop();
+      edges.push(joined ?? edge);
+    }
+    const reasons = edges.map((edge) => describeEdge(edge, nameOf(all[edge.from]!), nameOf(all[edge.to]!)));
+    const explanation = `${name}: the transactions form a cycle. ${reasons.join('; ')}.`;
+    return { name, transactions: edges.map(({ from }) => all[from]!), explanation };
+  }
+
+  /** Joins two edges along a transitive order, so that an explanation skips the transaction between them. */
+  #join(one: Dependency, next: Dependency): Dependency | undefined {
+    const { from, cause } = one;
+    const { to } = next;
+    if (from === to) return undefined;
+    if (((one.kind | next.kind) & DATA) === 0) {
+      const kind = one.kind === PROCESS && next.kind === PROCESS ? PROCESS : REAL_TIME;
+      const isOrdered = this.#transactions[from]!.returnedOrder < this.#transactions[to]!.invokedOrder;
+      return kind === PROCESS || isOrdered ? { from, to, kind, cause } : undefined;
+    }
+    if (typeof cause === 'string' || typeof next.cause === 'string') return undefined;
+    const followsList = next.kind === WRITE_WRITE && next.cause.list === cause.list;
+    return followsList
+      ? { ...one, to, cause: { ...cause, later: next.cause.later, isUnseen: next.cause.isUnseen } }
+      : undefined;
   }
 
   /** Finds a short cycle that starts with a `first` edge and continues with `rest` edges. Both are bit masks. */
@@ -217,6 +245,14 @@ export class DependencyGraph {
     }
     return hasCycle ? component : undefined;
   }
+}
+
+function describeEdge({ kind, cause }: Dependency, from: string, to: string): string {
+  if (typeof cause === 'string') return `${to} ${VERBS[kind]} ${from}${cause === '' ? '' : ` (${cause})`}`;
+  const { list, earlier, later, isUnseen } = cause;
+  if (earlier === undefined) return `${from} read ${list} without ${to}'s ${later}`;
+  if (isUnseen) return `${list} has ${from}'s ${earlier}, but not ${to}'s ${later}`;
+  return `${list} has ${from}'s ${earlier} before ${to}'s ${later}`;
 }
 
 /**

@@ -8,8 +8,15 @@ import { canonicalText } from '../history/canonical-text.ts';
 import { describeValue } from '../history/describe-operation.ts';
 import { addToGroup, groupBy } from '../history/group-by.ts';
 import type { Inference } from './check-anomalies.ts';
-import { READ_WRITE, WRITE_READ, WRITE_WRITE } from './dependency-graph.ts';
-import { indexWrites, nameOf, type Transaction, type TransactionStep, type Write } from './transaction.ts';
+import { READ_WRITE, WRITE_READ, WRITE_WRITE, type ListStep } from './dependency-graph.ts';
+import {
+  indexWrites,
+  nameOf,
+  type Transaction,
+  type TransactionStep,
+  type Write,
+  type WriteIndex,
+} from './transaction.ts';
 
 interface ListRead {
   /** Index of the transaction. */
@@ -30,6 +37,8 @@ interface KeyHistory extends Inference {
   /** The append that added each element. */
   readonly appends: ReadonlyMap<string, Write>;
   readonly reads: readonly ListRead[];
+  /** The transactions that have committed, including those that timed out but whose appends were read. */
+  readonly committed: ReadonlySet<number | undefined>;
 }
 
 export function inferListVersions(transactions: readonly Transaction[], inference: Inference): void {
@@ -41,15 +50,34 @@ export function inferListVersions(transactions: readonly Transaction[], inferenc
     for (const [key, steps] of groupBy(known, (step) => canonicalText(step.key)))
       for (const read of checkOwnSteps(reader, by, steps, inference)) addToGroup(readsByKey, key, read);
   }
+  const committed = findCommitted(transactions, writes, readsByKey);
   for (const [key, reads] of readsByKey) {
     const label = describeValue(reads[0]!.step.key);
-    const history = { ...inference, transactions, label, reads, appends: writes.get(key) ?? new Map() };
+    const history = { ...inference, transactions, label, reads, committed, appends: writes.get(key) ?? new Map() };
     for (const read of reads) checkElements(history, read);
     const order = findVersionOrder(history);
     checkDirtyUpdate(history, order);
     checkLostUpdate(history);
     addDependencies(history, order);
   }
+}
+
+function findCommitted(
+  transactions: readonly Transaction[],
+  writes: WriteIndex,
+  readsByKey: ReadonlyMap<string, readonly ListRead[]>,
+): Set<number> {
+  const committed = new Set(transactions.flatMap(({ outcome }, by) => (outcome === 'committed' ? by : [])));
+  for (const [key, reads] of readsByKey)
+    for (const element of longestOf(reads).elements) {
+      const by = writes.get(key)?.get(element)?.by;
+      if (by !== undefined && transactions[by]!.outcome === 'unknown') committed.add(by);
+    }
+  return committed;
+}
+
+function longestOf(reads: readonly ListRead[]): ListRead {
+  return reads.reduce((best, read) => (read.elements.length > best.elements.length ? read : best));
 }
 
 function describeRead({ reader, step }: ListRead): string {
@@ -110,12 +138,14 @@ function checkElements(history: KeyHistory, read: ListRead): void {
 }
 
 /** Returns the elements of the longest read. Reports an anomaly if another read isn't a prefix of it. */
-function findVersionOrder({ reads, report }: KeyHistory): readonly string[] {
-  const longest = reads.reduce((best, read) => (read.elements.length > best.elements.length ? read : best));
+function findVersionOrder({ reads, label, report }: KeyHistory): readonly string[] {
+  const longest = longestOf(reads);
   const other = reads.find(({ elements }) => !isPrefix(elements, longest.elements));
   if (other !== undefined) {
     const readers = [...new Set([other.reader, longest.reader])];
-    report('incompatible-order', `${describeRead(other)}, but ${describeRead(longest)}`, readers);
+    const place = other.elements.findIndex((element, at) => element !== longest.elements[at]);
+    const [one, another] = [other, longest].map(({ reader, elements }) => `${nameOf(reader)} read ${elements[place]}`);
+    report('incompatible-order', `${one} as element ${place + 1} of ${label}, but ${another}`, readers);
   }
   return longest.elements;
 }
@@ -140,31 +170,31 @@ function checkDirtyUpdate(history: KeyHistory, order: readonly string[]): void {
 /** Reports committed transactions that read the same version and then appended to it. */
 function checkLostUpdate({ reads, label, report }: KeyHistory): void {
   const updates = reads.filter(({ startsUpdate }) => startsUpdate);
-  for (const [version, rivals] of groupBy(updates, ({ elements }) => elements.join())) {
+  for (const rivals of groupBy(updates, ({ elements }) => elements.join()).values()) {
     if (rivals.length < 2) continue;
     const members = rivals.map(({ reader }) => reader);
     const names = members.map(nameOf).join(' and ');
-    report('lost-update', `${names} read ${label} = [${version}] and appended to it`, members);
+    const version = describeValue(rivals[0]!.step.value);
+    report('lost-update', `${names} read ${label} = ${version} and appended to it`, members);
   }
 }
 
 function addDependencies(history: KeyHistory, order: readonly string[]): void {
-  const { appends, reads, label, graph } = history;
+  const { appends, reads, label, graph, committed } = history;
   const nodeOf = (element = ''): number | undefined => appends.get(element)?.by;
   const shown = new Set(order);
-  const unseen = [...appends.keys()].filter(
-    (element) => !shown.has(element) && writerOf(history, element)!.outcome === 'committed',
-  );
+  const unseen = [...appends.keys()].filter((element) => !shown.has(element) && committed.has(nodeOf(element)));
   /** Returns the elements that may directly follow the first `length` elements. */
   const following = (length: number): string[] => (length < order.length ? [order[length]!] : unseen);
+  const stepTo = (later: string): ListStep => ({ list: label, later, isUnseen: !shown.has(later) });
   for (const [place, element] of order.entries())
     for (const next of following(place + 1))
-      graph.add(nodeOf(element), nodeOf(next), WRITE_WRITE, `${label}: ${next} after ${element}`);
+      graph.add(nodeOf(element), nodeOf(next), WRITE_WRITE, { ...stepTo(next), earlier: element });
   for (const { by, elements } of reads.filter(({ isFirst }) => isFirst)) {
     // Leave out the trailing elements that the reader appended itself.
     const seen = elements.slice(0, elements.findLastIndex((element) => nodeOf(element) !== by) + 1);
     graph.add(nodeOf(seen.at(-1)), by, WRITE_READ, `${label}: ${seen.at(-1)}`);
     if (!isPrefix(seen, order)) continue;
-    for (const next of following(seen.length)) graph.add(by, nodeOf(next), READ_WRITE, `${label}: ${next} not seen`);
+    for (const next of following(seen.length)) graph.add(by, nodeOf(next), READ_WRITE, stepTo(next));
   }
 }

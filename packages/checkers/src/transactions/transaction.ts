@@ -110,12 +110,12 @@ export function withoutUnwrittenValues(transactions: readonly Transaction[]): Tr
 }
 
 export function nameOf({ id }: Transaction): string {
-  return `T${id}`;
+  return `op${id}`;
 }
 
 const VERBS = { r: 'read', w: 'write', append: 'append' };
 
-/** Formats a transaction as `T3 (session 1): read x = 2, write y = 1`. */
+/** Formats a transaction as `op3 (session 1): read x = 2, write y = 1`. */
 export function describeTransaction(transaction: Transaction): string {
   const { session, outcome, steps } = transaction;
   const described = steps.map(

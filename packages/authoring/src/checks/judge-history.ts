@@ -1,0 +1,137 @@
+/**
+ * The steps that all history checks share: validate each reply against its request, find the first impossible response,
+ * and name the operations that prove it. A checker only has to say whether a history is possible.
+ */
+import { isPending, type Operation, type Specification } from '@barksim/checkers';
+import {
+  byReturn,
+  findFirstViolation,
+  historyBefore,
+  MalformedHistory,
+  validateOperations,
+  type HistoryVerdict,
+} from '@barksim/checkers/internal';
+import {
+  ContractError,
+  formatMicros,
+  type EventPosition,
+  type History,
+  type OperationRecord,
+  type ViolationEvents,
+  type WorldView,
+} from '@barksim/sim-core';
+import type { Finding } from './property.ts';
+
+type Model = Pick<Specification, 'name' | 'functions' | 'validate' | 'hasNamedArguments'>;
+
+export interface HistoryChecker {
+  readonly model: Model;
+  /** Returns the operations to check. Default: all. */
+  readonly select?: (operations: readonly Operation[]) => readonly Operation[];
+  /** `refused` has the operations that certainly didn't take effect. */
+  readonly check: (operations: readonly Operation[], refused: readonly Operation[]) => HistoryVerdict;
+}
+
+/** Checks a run's history. Throws ContractError if a client's request doesn't fit the model. */
+export function judgeHistory(view: WorldView, checker: HistoryChecker): Finding | undefined {
+  const { history } = view;
+  // Formatting the times is slow, and only a violation needs them.
+  let verdict = decide(history.operations, checker);
+  if (verdict.verdict === 'violation') verdict = decide(history.operations, checker, view);
+  if (verdict.verdict === 'ok') return undefined;
+  if (verdict.verdict === 'unknown') return { seen: verdict.reason, isUndecided: true };
+  const { explanation, witness } = verdict;
+  const completed = witness.filter((operation) => !isPending(operation));
+  const last = completed.sort(byReturn).at(-1);
+  if (last === undefined) return { seen: explanation };
+  const involved = history.operations.filter(({ id }) => witness.some((one) => one.id === id));
+  const nodes = [...new Set(involved.map(({ client }) => client))];
+  return { seen: explanation, ...contradictionOf(history, last, witness), nodes };
+}
+
+/** With a `view`, finds the first violation, and uses client names and virtual times in its explanation. */
+function decide(records: readonly OperationRecord[], checker: HistoryChecker, view?: WorldView): HistoryVerdict {
+  const { model, select = (all) => all } = checker;
+  const all = operationsOf(records, model, view);
+  const failed = records.filter(({ outcome }) => outcome === 'failed');
+  const refused = failed.map((record) => operationOf(record, model, view));
+  const malformed = findMalformedReply(all, model);
+  const selected = select(all);
+  const operations = malformed === undefined ? selected : historyBefore(selected, malformed.blocked.returnedOrder);
+  const check = (prefix: readonly Operation[]): HistoryVerdict => checker.check(prefix, refused);
+  const verdict = view === undefined ? check(operations) : findFirstViolation(operations, check);
+  return verdict.verdict === 'violation' ? verdict : (malformed ?? verdict);
+}
+
+/** Returns a violation for the first reply that isn't valid for its request, if any. */
+function findMalformedReply(operations: readonly Operation[], model: Model) {
+  const invalid = operations.filter((operation) => findProblem(operation, model) !== undefined);
+  for (const operation of invalid) {
+    const problem = findProblem({ ...operation, result: undefined, returnedOrder: Infinity }, model);
+    if (problem !== undefined) throw new ContractError(`cannot check the history: ${problem}`);
+  }
+  const [blocked] = invalid.sort(byReturn);
+  if (blocked === undefined) return undefined;
+  const explanation = `${blocked.client} got a malformed reply: ${findProblem(blocked, model)}`;
+  return { verdict: 'violation', blocked, witness: [blocked], explanation } as const;
+}
+
+function findProblem(operation: Operation, model: Model): string | undefined {
+  try {
+    validateOperations([operation], model);
+    return undefined;
+  } catch (error) {
+    if (error instanceof MalformedHistory) return error.message;
+    throw error;
+  }
+}
+
+/** Returns the operations that may have taken effect. */
+export function operationsOf(records: readonly OperationRecord[], model: Model, view?: WorldView): Operation[] {
+  return records.filter(({ outcome }) => outcome !== 'failed').map((record) => operationOf(record, model, view));
+}
+
+function operationOf(record: OperationRecord, { hasNamedArguments }: Model, view?: WorldView): Operation {
+  const { id, client, invokedOrder, outcome, result } = record;
+  const { f, ...fields } = record.operation;
+  const { key, value, expected } = hasNamedArguments === true ? { value: fields } : fields;
+  const returnedOrder = outcome === 'ok' ? record.returnedOrder : Infinity;
+  const operation = { id, client, f, key, value, expected, result, invokedOrder, returnedOrder };
+  if (view === undefined) return operation;
+  const times = [formatMicros(record.invokedAtMicros), formatMicros(record.returnedAtMicros)] as const;
+  return { ...operation, client: view.nameOf(client), times };
+}
+
+/**
+ * Returns the events to attach to a violation. `wrong` is the operation with the impossible result, and `witness` lists
+ * the operations that prove it impossible. The violation is placed at the response to `wrong`. The evidence is the last
+ * response to a `witness` operation before `wrong` started, such as the write that a stale read missed. The run's HTML
+ * page highlights the `witness` operations.
+ *
+ * @example
+ * import { contradictionOf, type Reporter, type WorldView } from 'barksim/protocols';
+ *
+ * function reportStaleRead({ history }: WorldView, report: Reporter, read: { id: number }, write: { id: number }) {
+ *   report.violation('fresh reads', 'the last value', 'an old one', [], contradictionOf(history, read, [read, write]));
+ * }
+ */
+export function contradictionOf(
+  { operations }: History,
+  wrong: Pick<Operation, 'id'>,
+  witness: readonly Pick<Operation, 'id'>[],
+): (ViolationEvents & { readonly at: EventPosition }) | undefined {
+  const record = operations.find(({ id }) => id === wrong.id);
+  if (record === undefined) return undefined;
+  const earlier = operations
+    .filter(({ id, outcome, returnedOrder }) => {
+      const isInvolved = outcome === 'ok' && witness.some((one) => one.id === id);
+      return isInvolved && returnedOrder < record.invokedOrder;
+    })
+    .toSorted(byReturn)
+    .at(-1);
+  return {
+    at: { eventIndex: record.returnedEventIndex, atMicros: record.returnedAtMicros },
+    ...(earlier === undefined ? {} : { evidence: earlier.returnedEventIndex }),
+    about: witness.map(({ id }) => ({ type: 'operation', id })),
+  };
+}
