@@ -10,7 +10,7 @@ import type { RunModel } from './run-model.ts';
 import type { RunNodes } from './run-nodes.ts';
 import { differencesOf, ownState, StateFields } from './state-fields.ts';
 import { StateTexts, type Handling } from './state-texts.ts';
-import { factOf } from './trace-facts.ts';
+import { factOf, operationsNamedBy } from './trace-facts.ts';
 
 export class Narration {
   readonly events: readonly ReplayedEvent[];
@@ -52,7 +52,10 @@ export class Narration {
       const isProcess = piece !== undefined && name !== tester && ownState(state) !== state;
       if (isProcess && replica === undefined) this.#exposed.set(name, ownState(state) as object);
     }
-    this.#plain = new Map(nodes.names.map((name) => [name, new PlainNarrator(nodes.narratorOf(name), nodes.names)]));
+    const named = operationsNamedBy(model.violation);
+    this.#plain = new Map(
+      nodes.names.map((name) => [name, new PlainNarrator(nodes.narratorOf(name), nodes.names, named)]),
+    );
     this.#nodes = nodes;
     this.#calls = groupByEvent(model.activity.calls.flatMap(describeCall));
     for (const event of events) this.fates.add(event);

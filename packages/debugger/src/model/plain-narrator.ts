@@ -33,8 +33,11 @@ export class PlainNarrator implements Narrator {
   readonly #open = new Map<OperationId, OpenOperation>();
   /** The messages sent since the newest operation started, as JSON. Used to detect retries. */
   readonly #requests = new Set<string>();
+  readonly #named: ReadonlySet<OperationId>;
 
-  constructor({ operation, result }: Narrator, nodeNames: readonly string[] = []) {
+  /** `named` has the operations that the violation's text refers to. They get the same name here. */
+  constructor({ operation, result }: Narrator, nodeNames: readonly string[], named: ReadonlySet<OperationId>) {
+    this.#named = named;
     this.#describe = (given) => operation?.(given, nodeNames) ?? describeOperation(given);
     this.#describeResult = (given) => result?.(given) ?? describeOperand(given);
   }
@@ -62,7 +65,12 @@ export class PlainNarrator implements Narrator {
     this.#open.set(id, { operation, startedAtMicros: atMicros });
     this.#requests.clear();
     const name = this.#describe(operation);
-    return { text: `${node} starts ${name}`, kind: kindOfText('start', name, 1), importance: 2, startOf: id };
+    return {
+      text: `${node} starts ${this.#withId(id, name)}`,
+      kind: kindOfText('start', name, 1),
+      importance: 2,
+      startOf: id,
+    };
   }
 
   /** Describes a completed operation in the same format as the checkers: `c1: get key "x" -> 3`. */
@@ -74,7 +82,12 @@ export class PlainNarrator implements Narrator {
     const isEmptyWriteResult = isWrite && (result ?? null) === null;
     const outcome = type !== 'ok' || isEmptyWriteResult ? type : this.#describeResult(result);
     const name = this.#describe(operation);
-    return [{ text: `${node}: ${name} -> ${outcome}`, kind: kindOfText('end', name), importance: 2 }];
+    const text = `${node}: ${this.#withId(id, `${name} -> ${outcome}`)}`;
+    return [{ text, kind: kindOfText('end', name), importance: 2 }];
+  }
+
+  #withId(id: OperationId, text: string): string {
+    return this.#named.has(id) ? `op${id} (${text})` : text;
   }
 
   /** Whether a message was sent again during an operation. */

@@ -2,13 +2,13 @@
 import type { OperationId, OperationRecord, TimelineEvent } from '@barksim/sim-core';
 import type { RunModel } from './run-model.ts';
 import { describeOperand, describeOperation } from '../rendering/short-texts.ts';
-import { factOf, type OperationStep } from './trace-facts.ts';
+import { operationsNamedBy, type OperationStep } from './trace-facts.ts';
 
 type Outcome = OperationRecord['outcome'];
 
 export interface RunOperation {
   readonly client: string;
-  /** A description of the operation, such as `get key "x"`. */
+  /** A description of the operation, such as `get key "x"`. It starts with `op7:` if the violation names it. */
   readonly call: string;
   /** Index of the event in which the operation started. */
   readonly start: number;
@@ -23,13 +23,14 @@ export interface RunOperation {
 
 /** Creates a collector. Call `add` with each event, then `finish` to get the operations ordered by start time. */
 export function followOperations({ nodes, violation }: RunModel) {
-  const named = new Set(violation?.about?.map((fact) => factOf({ fact }, 'operation')?.id));
+  const named = operationsNamedBy(violation);
   const operations = new Map<OperationId, RunOperation>();
   const writes = new Set<OperationId>();
 
   function begin(start: number, client: string, { id, operation }: OperationStep): void {
     const narrated = nodes.narratorOf(client).operation?.(operation, nodes.names);
-    const call = narrated ?? describeOperation(operation);
+    const described = narrated ?? describeOperation(operation);
+    const call = named.has(id) ? `op${id}: ${described}` : described;
     operations.set(id, { client, call, start, outcome: 'open', isConflicting: named.has(id) });
     if (operation?.value !== undefined) writes.add(id);
   }

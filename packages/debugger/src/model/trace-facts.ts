@@ -46,7 +46,12 @@ export function hasSubject({ about = [] }: ReportedViolation): boolean {
 /** Whether this event completes one of the client operations that the violation is about. */
 export function endsOperationOf(violation: ReportedViolation, { lines }: EventLines): boolean {
   const ids = lines.flatMap(({ kind, data }) => (kind === 'return' ? (data as { readonly id: number }).id : []));
-  return subjectsOf(violation, 'operation').some(({ id }) => ids.includes(Number(id)));
+  return ids.some((id) => operationsNamedBy(violation).has(id));
+}
+
+/** Returns the ids of the client operations that a violation is about. Its text calls them `op7` and so on. */
+export function operationsNamedBy(violation: ReportedViolation | undefined): Set<number> {
+  return new Set(violation === undefined ? [] : subjectsOf(violation, 'operation').map(({ id }) => Number(id)));
 }
 
 /** Whether a violation is about this request. */
