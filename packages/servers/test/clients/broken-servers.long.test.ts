@@ -1,0 +1,122 @@
+/** Runs every ready-made client and check against the same broken servers, without faults. */
+import * as barksim from '@barksim/authoring';
+import { firstSeeds, runCampaign } from '@barksim/fuzzer';
+import { SECOND, type Scenario } from '@barksim/sim-core';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import * as programs from '../../src/linux/linux-program.ts';
+import { maelstromScenario } from '../../src/maelstrom/maelstrom-scenario.ts';
+import { ERROR_CODES } from '../../src/maelstrom/protocol.ts';
+import { answering, scriptedSetup } from '../scripted/scripted-server.ts';
+import { BEHAVIORS, serve, startServer, type DataType } from './broken-servers.mjs';
+import { scenarios as httpScenarios } from './http.sim.ts';
+
+type ScenarioFor = (behavior: string) => Scenario;
+
+const REQUESTS = ['get', 'put', 'read', 'write', 'cas', 'add', 'enqueue', 'dequeue', 'acquire', 'release', 'txn'];
+
+function stateMachines(type: DataType, clients: (options: any) => barksim.Program<any, any>, check: barksim.Check) {
+  return (behavior: string): Scenario => {
+    function handle(state: object, { type: f, id, ...fields }: any, from: number, node: barksim.Node): void {
+      const result = serve(type, behavior, state, { f, ...fields });
+      const outcome = result === 'refused' ? 'refused' : 'ok';
+      node.send(from, { type: 'answer', id, result, outcome: result === 'busy' ? 'retry' : outcome });
+    }
+    const on = Object.fromEntries(REQUESTS.map((request) => [request, handle]));
+    const server = barksim.program<any, any>({ start: () => startServer(type), on });
+    const client = clients({
+      request: (request: object, node: barksim.Node) => [node.find('server'), request],
+      answers: { answer: (message: object) => message },
+    });
+    const nodes = { server, client: [3, client] as const };
+    return barksim.defineScenario({ name: 'clients', nodes, faults: [], duration: '500ms', checks: [check] });
+  };
+}
+
+/** `field` is the name of the result in a reply. */
+function maelstrom(type: DataType, workload: string, field: string): ScenarioFor {
+  function reply(behavior: string, state: object, { type: f, key, from, ...fields }: any): object {
+    const value = fields.to ?? fields.value ?? fields.delta ?? fields.message ?? fields.echo;
+    if (f === 'init' || f === 'topology') return {};
+    const result = serve(type, behavior, state, { f, key, value, expected: from });
+    if (result === 'refused') return { type: 'error', code: 11 };
+    if (result === false) return { type: 'error', code: 22 };
+    return f === 'read' && result === null ? { type: 'error', code: ERROR_CODES.keyDoesNotExist } : { [field]: result };
+  }
+  return (behavior) => {
+    const setup = scriptedSetup(() => {
+      const state = startServer(type);
+      return answering((line) => {
+        const { src, dest, body } = JSON.parse(line);
+        const answer = { type: `${body.type}_ok`, in_reply_to: body.msg_id, ...reply(behavior, state, body) };
+        return `${JSON.stringify({ src: dest, dest: src, body: answer })}\n`;
+      });
+    });
+    const spy = vi.spyOn(programs, 'describeProgram').mockReturnValue(() => setup);
+    onTestFinished(() => spy.mockRestore());
+    const program = { command: 'node' };
+    return maelstromScenario({
+      name: 'maelstrom',
+      workload,
+      program,
+      nodeCount: 1,
+      faults: [],
+      loadMicros: 5 * SECOND,
+    });
+  };
+}
+
+const { linearizable, mutualExclusion, noLostWrites, sequentiallyConsistent, serializable } = barksim;
+const { counterClients, lockClients, queueClients, registerClients, setClients, storeClients } = barksim;
+
+const transactions = (...options: Parameters<typeof serializable>): ScenarioFor =>
+  stateMachines('lists', barksim.transactionClients, serializable(...options));
+
+/** Returns how a short campaign ends. */
+async function judge(scenario: Scenario, seedCount: number): Promise<string> {
+  try {
+    const result = await runCampaign({ scenario, seeds: firstSeeds(seedCount), bail: true, checksSample: false });
+    if (result.failures.length > 0) return 'fails';
+    return result.gaps.length + result.undecided.length > 0 ? 'is not tested' : 'passes';
+  } catch (error) {
+    if (!/never succeeds, even without faults/.test(String(error))) throw error;
+    return 'is not tested';
+  }
+}
+
+const TWICE = 'applies writes twice';
+const INVENTS = 'invents a value';
+const STALE = 'serves stale data';
+
+/** A row ends with the mistakes that its model allows. `docs/guides/checks.md` lists them too. */
+describe.each<[string, ScenarioFor, ...string[]]>([
+  ['a store, linearizable', stateMachines('registers', storeClients, linearizable())],
+  ['a store, sequentially consistent', stateMachines('registers', storeClients, sequentiallyConsistent())],
+  ['a store, no lost writes', stateMachines('registers', storeClients, noLostWrites())],
+  ['a register, linearizable', stateMachines('registers', registerClients, linearizable())],
+  ['a register, sequentially consistent', stateMachines('registers', registerClients, sequentiallyConsistent())],
+  ['a counter, linearizable', stateMachines('counter', counterClients, linearizable())],
+  ['a counter, no lost writes', stateMachines('counter', counterClients, noLostWrites())],
+  ['a set, linearizable', stateMachines('set', setClients, linearizable())],
+  ['a set, no lost writes', stateMachines('set', setClients, noLostWrites())],
+  ['a queue, linearizable', stateMachines('queue', queueClients, linearizable())],
+  ['a lock', stateMachines('lock', lockClients, mutualExclusion()), TWICE, INVENTS, 'sends a malformed reply'],
+  ['transactions', transactions()],
+  ['transactions, strong snapshot isolation', transactions({ level: 'strong-snapshot-isolation' })],
+  ['transactions, serializable', transactions({ level: 'serializable' }), STALE],
+  ['httpKeyValue', (behavior) => httpScenarios[BEHAVIORS.indexOf(behavior)]!],
+  ["Maelstrom's echo", maelstrom('echo', 'echo', 'echo'), 'does nothing', 'drops writes', TWICE, STALE],
+  ["Maelstrom's unique-ids", maelstrom('ids', 'unique-ids', 'id'), TWICE, INVENTS],
+  ["Maelstrom's broadcast", maelstrom('set', 'broadcast', 'messages'), TWICE],
+  ["Maelstrom's g-counter", maelstrom('counter', 'g-counter', 'value')],
+  ["Maelstrom's lin-kv", maelstrom('registers', 'lin-kv', 'value')],
+])('%s', (_clients, scenarioFor, ...allowed) => {
+  const harmless = ['is correct', ...allowed];
+
+  it.each(harmless)('passes a server that %s', async (behavior) => {
+    expect(await judge(scenarioFor(behavior), 2)).toBe('passes');
+  });
+
+  it.each(BEHAVIORS.filter((each) => !harmless.includes(each)))('rejects a server that %s', async (behavior) => {
+    expect(await judge(scenarioFor(behavior), behavior === 'refuses everything' ? 2 : 20)).not.toBe('passes');
+  });
+});
