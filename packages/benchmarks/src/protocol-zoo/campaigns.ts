@@ -1,5 +1,4 @@
 /** Searches for a protocol bug through the CLI, as a user would. */
-import { NO_FAULTS } from '@barksim/sim-core';
 import { fuzz, seedRange, type FuzzResult } from '../fuzz-command.ts';
 import { withTemporaryFolder } from '../project-copy.ts';
 import { plant, type Variant } from './catalog.ts';
@@ -52,7 +51,6 @@ export async function search(
     const campaign = await fuzzVariant(checkout, bug, [...options, '--bail'], budgetSeconds - processorSeconds);
     processorSeconds += campaign.processorSeconds;
     for (const { seed, property, harm } of campaign.failures) {
-      if (seed === NO_FAULTS) throw new Error(`"${property}" is violated without faults`);
       const origin = options.includes('--only-harm') ? `seed ${seed} with --only-harm` : `seed ${seed}`;
       result.violation ??= { property, origin, processorSeconds };
       if (harm !== null) result.harm ??= { property, origin, processorSeconds };

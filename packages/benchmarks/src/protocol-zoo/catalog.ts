@@ -25,6 +25,7 @@ export const PROTOCOLS: readonly Protocol[] = [
   { name: 'bank', project: ZOO, scenario: 'bank', source: 'bank/bank.mjs' },
   { name: 'paxos', project: ZOO, scenario: 'paxos', source: 'paxos/paxos.mjs' },
   { name: 'vr', project: ZOO, scenario: 'vr', source: 'vr/vr.mjs' },
+  { name: 'percolator', project: ZOO, scenario: 'percolator', source: 'percolator/shard.ts' },
   { name: 'raft', project: 'examples/async-raft', scenario: 'udp', source: 'src/raft.mjs' },
   { name: 'abd', project: ZOO, scenario: 'abd', source: 'abd/abd.mjs' },
   { name: 'go-raft', project: `${ZOO}/go-raft`, scenario: 'clients', source: 'raft.go' },
