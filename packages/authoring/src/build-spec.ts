@@ -4,7 +4,6 @@ import {
   ContractError,
   isRuleOn,
   type DiskOptions,
-  type NodeId,
   type NodeSpec,
   type Observer,
   type Plan,
@@ -96,6 +95,7 @@ export class SpecBuilder {
     // This map is created per run. A longer-lived map would keep each world alive through minor garbage collections
     // (docs/internals/performance.md).
     const observed = new WeakMap<WorldView, readonly (Observer | undefined)[]>();
+    const driver = definition.driver === undefined ? [] : cluster.roster.groups[definition.driver.group]!;
     const spec: WorldSpec = {
       nodes: withClientOptions(
         this.#nodesOf(cluster, bug, replaced, rules),
@@ -103,6 +103,7 @@ export class SpecBuilder {
         plan,
         quietFromMicros,
       ),
+      clients: [...cluster.clients, ...driver],
       network: definition.networkFor(plan),
       disk: forRun(disk, settings),
       hasOrderedWrites: definition.faults.hasOrderedWrites,
@@ -124,8 +125,7 @@ export class SpecBuilder {
       checkKeys: declared.map(({ cacheKey }) => cacheKey),
       quietFromMicros,
     };
-    const driver = definition.driver === undefined ? [] : cluster.roster.groups[definition.driver.group]!;
-    const checkedSpec = plan.onlyHarm === true ? withoutRules(spec, [...cluster.clients, ...driver]) : spec;
+    const checkedSpec = plan.onlyHarm === true ? withoutRules(spec) : spec;
     return definition.driver?.addTo(checkedSpec, cluster, ruleFacts) ?? checkedSpec;
   }
 
@@ -148,7 +148,7 @@ export class SpecBuilder {
  * Returns a spec that only checks for user-visible harm. The liveness phase isn't checked, but it still runs, because
  * it heals some nodes and so changes the run. Throws ContractError if nothing is left to check.
  */
-function withoutRules({ endRules: _endRules, ...spec }: WorldSpec, clients: readonly NodeId[]): WorldSpec {
+function withoutRules({ endRules: _endRules, ...spec }: WorldSpec): WorldSpec {
   const { harms = {}, deadlines = [], liveness } = spec;
   if (Object.keys(harms).length === 0)
     throw new ContractError(
@@ -156,7 +156,7 @@ function withoutRules({ endRules: _endRules, ...spec }: WorldSpec, clients: read
     );
   return {
     ...spec,
-    onlyHarm: { clients },
+    onlyHarm: true,
     deadlines: deadlines.filter(({ property }) => Object.hasOwn(harms, property)),
     ...(liveness && { liveness: { ...liveness, isDrawn: false, check: null } }),
   };

@@ -32,7 +32,8 @@ it.each<[object, boolean]>([
   const spec = {
     deadlines: [{ property: 'recovers' }, { property: 'ends' }],
     liveness: { property: 'converges' },
-    onlyHarm: { clients: [2] },
+    clients: [2],
+    onlyHarm: true,
   };
   const violation = { ...failure.violation, ...change };
   expect(mayLeadToHarm({ ...harmful, build: () => spec as never }, { ...failure, violation })).toBe(expected);

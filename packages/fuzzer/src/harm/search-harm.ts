@@ -63,7 +63,7 @@ export function mayLeadToHarm(scenario: Scenario, { violation, plan, options, no
   const bug = options.bug ?? undefined;
   const { deadlines = [], liveness } = scenario.build(plan, bug);
   if (liveness?.property === property || deadlines.some((each) => each.property === property)) return false;
-  const clients = scenario.build({ ...plan, onlyHarm: true }, bug).onlyHarm?.clients ?? [];
+  const { clients = [] } = scenario.build({ ...plan, onlyHarm: true }, bug);
   return !(nodes.length === 1 && clients.includes(nodeNames.indexOf(nodes[0]!)));
 }
 

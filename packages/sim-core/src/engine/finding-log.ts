@@ -56,14 +56,15 @@ export class FindingLog {
   readonly #tally: Tally;
   readonly #options: FindingOptions;
   readonly #harms: Harms;
-  readonly #onlyHarm: WorldSpec['onlyHarm'];
+  readonly #onlyHarm: boolean;
+  readonly #clients: readonly NodeId[];
   /** The last violation message for each node and invariant, used to skip repeats. */
   readonly #lastIgnored = new Map<string, string>();
 
   constructor(
     run: RunProgress,
     { secrets, tally }: { readonly secrets: Secrets; readonly tally: Tally },
-    { harms = {}, onlyHarm }: Pick<WorldSpec, 'harms' | 'onlyHarm'>,
+    { harms = {}, onlyHarm = false, clients = [] }: Pick<WorldSpec, 'harms' | 'onlyHarm' | 'clients'>,
     options: FindingOptions = {},
   ) {
     this.#run = run;
@@ -72,6 +73,7 @@ export class FindingLog {
     this.#options = options;
     this.#harms = harms;
     this.#onlyHarm = onlyHarm;
+    this.#clients = clients;
   }
 
   /** Returns how violating the property affects users, such as data loss, or undefined for an internal invariant. */
@@ -81,8 +83,7 @@ export class FindingLog {
 
   /** Whether the run checks the property. `node` is set for an assertion in a program. */
   isChecked(property: string, node: NodeId = -1): boolean {
-    const onlyHarm = this.#onlyHarm;
-    return onlyHarm === undefined || this.harmOf(property) !== undefined || onlyHarm.clients.includes(node);
+    return !this.#onlyHarm || this.harmOf(property) !== undefined || this.#clients.includes(node);
   }
 
   /** Records a violation and stops the run, unless the scenario's `accept` option lists the property. */
@@ -195,7 +196,7 @@ export class FindingLog {
 
   /** Whether to record the finding. With `onlyHarm`, only findings that can end the run are recorded. */
   #counts({ endsRun }: RuleFinding): boolean {
-    return this.#onlyHarm === undefined || endsRun !== undefined;
+    return !this.#onlyHarm || endsRun !== undefined;
   }
 
   /** Whether the finding would fail the run, rather than being ignored, accepted or just a warning. */

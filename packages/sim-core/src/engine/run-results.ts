@@ -17,7 +17,7 @@ export class RunResults {
   readonly tally = new Tally();
   readonly secrets: Secrets;
 
-  constructor(run: RunProgress, spec: Pick<WorldSpec, 'harms' | 'onlyHarm'>, options: ResultOptions) {
+  constructor(run: RunProgress, spec: Pick<WorldSpec, 'harms' | 'onlyHarm' | 'clients'>, options: ResultOptions) {
     this.secrets = new Secrets(options.createMask, options.learnedSecrets);
     this.findings = new FindingLog(run, this, spec, options.findings);
   }

@@ -68,6 +68,8 @@ export interface NodeSpec {
 /** A simulated cluster: nodes, network, disks and properties. */
 export interface WorldSpec {
   readonly nodes: readonly NodeSpec[];
+  /** The nodes that use the system under test, and aren't part of it. Default: none. */
+  readonly clients?: readonly NodeId[];
   readonly network: NetworkOptions;
   /** Default disk options. */
   readonly disk: DiskOptions;
@@ -82,7 +84,7 @@ export interface WorldSpec {
   /** A cache key for each check. It is undefined if the check runs user code, which makes the run uncacheable. */
   readonly checkKeys?: readonly (string | undefined)[];
   /** If set, the run ignores violations that users wouldn't notice. Assertions on the `clients` nodes still count. */
-  readonly onlyHarm?: { readonly clients: readonly NodeId[] };
+  readonly onlyHarm?: boolean;
   readonly deadlines?: readonly Deadline[];
   readonly endRules?: EndRules;
   /**
