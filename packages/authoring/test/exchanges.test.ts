@@ -15,8 +15,8 @@ const CRASH: Fault = { kind: 'crash', nodes: [0], at: 100_000, until: 200_000 };
 const echo: Reply = (offset) => [offset];
 
 /** A node starts an exchange when it restarts, or at each boot. */
-function scenarioWith(reply: Reply, options: object = {}, startsAlways = false): Scenario {
-  const peer = program({
+function peerWith(reply: Reply, startsAlways = false) {
+  return program({
     start(node: Node<Sync>) {
       if (startsAlways || node.clock.monotonic() > 0) node.send(node.peers, { type: 'sync', offset: 0 });
       return { count: 0 };
@@ -27,6 +27,10 @@ function scenarioWith(reply: Reply, options: object = {}, startsAlways = false):
       },
     },
   });
+}
+
+function scenarioWith(reply: Reply, options: object = {}, startsAlways = false): Scenario {
+  const peer = peerWith(reply, startsAlways);
   return defineScenario({ name: 'sync', nodes: { peer: [2, peer] }, faults: ['crash'], duration: '1s', ...options });
 }
 
@@ -124,6 +128,58 @@ describe('an exchange that never ends', () => {
 
   it('ends the run if its messages multiply', SLOW, () => {
     expect(run(scenarioWith(() => [0, 0])).violations[0]!.seen).toContain('they are multiplying');
+  });
+});
+
+describe('a loop during a fault that lasts until after the run', () => {
+  const idle = program({ start: () => ({}), on: { sync() {} } });
+  const pause = (node: number): Fault => ({ kind: 'pause', nodes: [node], at: 50_000, until: 2 * SECOND });
+
+  /** Nodes 0 and 1 loop after the crash. Node 2 is another server. Node 3 is a client that keeps sending to it. */
+  function runDuring(fault: Fault, peer: object = peerWith(echo)) {
+    const caller = program({
+      records: 'transactions',
+      start: (node: Node<Sync>) => ({ timer: node.after('20ms', 'call') }),
+      timers: {
+        call(_state, node) {
+          node.after('20ms', 'call');
+          node.send(2, { type: 'sync', offset: 0 });
+        },
+      },
+    });
+    return run(scenarioWith(echo, { nodes: { peer: [2, peer], other: idle, caller } }), [CRASH, fault]);
+  }
+
+  const delay = (node: number): Fault => ({
+    ...pause(node),
+    kind: 'call-fault',
+    nodes: [node],
+    action: 'delay',
+    count: 1_000,
+    durationMicros: 2 * SECOND,
+  });
+
+  it.each([
+    ['pauses a client', pause(3)],
+    ["keeps delaying a client's messages", delay(3)],
+  ])('is a violation if the fault only %s', (_, fault) => {
+    expect(runDuring(fault).violations).toMatchObject([
+      { nodes: ['peer1', 'peer2'], seen: expect.stringContaining('after the crash at 0.1') },
+    ]);
+  });
+
+  it.each<[string, Fault, object?]>([
+    ['it may be waiting for a paused server', pause(2)],
+    ['the fault is on every link', { kind: 'slow-link', extraMicros: 1, at: 50_000, until: 2 * SECOND }],
+    [
+      'it has a client, which may be waiting for a paused one',
+      pause(3),
+      { ...peerWith(echo), records: 'transactions' },
+    ],
+  ])('passes if %s', (_, fault, peer) => {
+    const { violations, remarks, events } = runDuring(fault, peer);
+    expect([...violations, ...remarks]).toEqual([]);
+    expect(events).toBeGreaterThan(1_000);
   });
 });
 

@@ -4,11 +4,15 @@
  * An exchange is everything that one event causes without going through a timer. Correct protocols have long exchanges
  * too, so one is only reported if it repeats its messages, changes no state and outlasts the faults. Checking this is
  * expensive, so events are only sampled until one turns out to belong to a long exchange.
+ *
+ * A loop may be waiting for a node that takes no part in it, such as a crashed leader. It must therefore outlast the
+ * faults on every server. Servers don't depend on clients, so a fault on clients only excuses a loop with a client.
  */
 import { MESSAGE, SYNC, TIMER } from '../events/event-kind.ts';
 import { tryDigest } from '../fingerprint/digest.ts';
 import type { RuleFinding } from '../properties/findings.ts';
 import { isRuleOn, type DisabledRule } from '../properties/rules.ts';
+import type { Target } from '../values/fault-data.ts';
 import type { NodeId, Typed } from '../values/ids.ts';
 import { formatMicros, type Micros } from '../values/time.ts';
 import type { World } from './world.ts';
@@ -61,6 +65,7 @@ interface Exchange {
   hasRecurred: boolean;
   /** Whether any handler in the chain wrote to disk, which could be progress that node states don't show. */
   hasWritten: boolean;
+  hasClient: boolean;
   hops: number;
   events: number;
   lastEventIndex: number;
@@ -70,14 +75,22 @@ interface Exchange {
   firstInFlight?: number;
 }
 
+/** A fault that has started, or a call that a call fault has hit. */
+interface NotedFault {
+  readonly name: string;
+  readonly eventIndex: number;
+  readonly atMicros: Micros;
+  readonly isOnClients: boolean;
+}
+
 /** The message loop detector's state. The maps are keyed by the event that started each message chain. */
 export interface ExchangeState {
   readonly followed: Map<number, Exchange>;
   /** For each message chain that was already examined, the length at which to examine it again. */
   readonly postponed: Map<number, number>;
-  readonly faults: { readonly kind: string; readonly eventIndex: number; readonly atMicros: Micros }[];
-  /** The time until which a call fault may still be in effect. */
-  affectedUntilMicros: Micros;
+  readonly faults: NotedFault[];
+  /** The times until which a call fault may still be in effect. */
+  readonly affectedUntilMicros: { clients: Micros; servers: Micros };
 }
 
 /** Returns a key for `Plan.busyRoutes`. It omits the receiver, which changes after a failover. */
@@ -86,8 +99,14 @@ export function nameRoute(from: string, type: string): string {
 }
 
 export class ExchangeWatch {
-  state: ExchangeState = { followed: new Map(), postponed: new Map(), faults: [], affectedUntilMicros: 0 };
+  state: ExchangeState = {
+    followed: new Map(),
+    postponed: new Map(),
+    faults: [],
+    affectedUntilMicros: { clients: 0, servers: 0 },
+  };
   readonly #world: World;
+  readonly #clients: readonly Target[];
   readonly #options: ExchangeOptions;
   readonly #eventCost: number;
   // A hash of the message's content, captured at the start of the current event.
@@ -95,19 +114,28 @@ export class ExchangeWatch {
   #stateBefore = 0;
   #writesBefore = 0;
 
-  constructor(world: World, options: ExchangeOptions = {}) {
+  constructor(world: World, clients: readonly NodeId[], options: ExchangeOptions = {}) {
     this.#world = world;
+    this.#clients = clients;
     this.#options = options;
     this.#eventCost = Math.max(...world.nodes.map(({ nodeKind }) => nodeKind.eventCost));
   }
 
   /** Records the start of a fault. A call fault starts when it hits a call and lasts for `durationMicros`. */
-  noteFault(kind: string, durationMicros: Micros = 0): void {
+  noteFault(name: string, targets: readonly Target[], durationMicros: Micros = 0): void {
     const { eventCount: eventIndex, nowMicros: atMicros } = this.#world;
+    const { followed, faults, affectedUntilMicros } = this.state;
+    const isOnClients = this.#areClients(targets);
     // Earlier steps no longer count. Reset now, because the fault may end before the next sample.
-    this.state.followed.clear();
-    this.state.faults.push({ kind, eventIndex, atMicros });
-    this.state.affectedUntilMicros = Math.max(this.state.affectedUntilMicros, atMicros + durationMicros);
+    for (const { origin, hasClient } of followed.values()) if (hasClient || !isOnClients) followed.delete(origin);
+    faults.push({ name, eventIndex, atMicros, isOnClients });
+    const side = isOnClients ? 'clients' : 'servers';
+    affectedUntilMicros[side] = Math.max(affectedUntilMicros[side], atMicros + durationMicros);
+  }
+
+  /** Whether a fault's targets are all clients. A fault without targets affects every node. */
+  #areClients(targets: readonly Target[]): boolean {
+    return targets.length > 0 && targets.every((target) => this.#clients.includes(target));
   }
 
   /** Inspects the event that is about to run. Returns whether `afterEvent` must be called. */
@@ -135,6 +163,7 @@ export class ExchangeWatch {
     if (!steps.has(step)) steps.set(step, queue.hops);
     exchange.hasRecurred ||= this.#content !== 0 && queue.hops > steps.get(step)!;
     exchange.hasWritten ||= this.#writeCount !== this.#writesBefore;
+    exchange.hasClient ||= this.#clients.includes(queue.node);
     exchange.hops = Math.max(exchange.hops, queue.hops);
     exchange.events += 1;
     exchange.lastEventIndex = eventCount;
@@ -172,11 +201,14 @@ export class ExchangeWatch {
     const { followed, postponed } = this.state;
     if (followed.size === 0 && hops < LONG_HOPS && !this.#isCrowded) return;
     if (!isRuleOn(this.#options.disabledRules, RULE)) return;
-    if (!this.#isCrowded && !this.#isAfterFaults) return followed.clear();
-    for (const exchange of followed.values())
-      if (eventCount - exchange.lastEventIndex > SILENT_EVENTS + queue.size) followed.delete(exchange.origin);
+    for (const exchange of followed.values()) {
+      const isSilent = eventCount - exchange.lastEventIndex > SILENT_EVENTS + queue.size;
+      if (isSilent || !this.#isWorthFollowing(exchange.hasClient)) followed.delete(exchange.origin);
+    }
     const leastHops = postponed.get(origin) ?? (this.#isCrowded ? 2 : LONG_HOPS);
     if (queue.kind !== MESSAGE || hops < leastHops || followed.has(origin)) return;
+    const hasClient = this.#clients.includes(queue.source) || this.#clients.includes(queue.node);
+    if (!this.#isWorthFollowing(hasClient)) return;
     const counts = { firstHops: hops, hops, events: 0, lastEventIndex: eventCount, nextCountEvents: COMPARED_EVENTS };
     followed.set(origin, {
       origin,
@@ -185,6 +217,7 @@ export class ExchangeWatch {
       routes: new Map(),
       hasRecurred: false,
       hasWritten: false,
+      hasClient,
       ...counts,
     });
   }
@@ -198,13 +231,19 @@ export class ExchangeWatch {
     return this.#world.queue.size * this.#eventCost > LIMITS.inFlight;
   }
 
-  /** Whether faults have occurred and all temporary ones are over. Until then, a retry loop may be legitimate. */
-  get #isAfterFaults(): boolean {
+  #isWorthFollowing(hasClient: boolean): boolean {
+    return this.#isCrowded || this.#isAfterFaults(hasClient);
+  }
+
+  /** Whether faults have occurred, and the temporary ones that a loop may be waiting for are over. */
+  #isAfterFaults(hasClient: boolean): boolean {
     const { faults, nowMicros } = this.#world;
-    if (this.state.faults.length === 0 || nowMicros < this.state.affectedUntilMicros) return false;
+    const { clients, servers } = this.state.affectedUntilMicros;
+    if (this.state.faults.length === 0 || nowMicros < servers || (hasClient && nowMicros < clients)) return false;
     return faults.active
       .map((position) => faults.faults[position]!)
-      .every(({ kind, until }) => kind === 'call-fault' || until === undefined);
+      .filter(({ kind, until }) => kind !== 'call-fault' && until !== undefined)
+      .every((fault) => !hasClient && this.#areClients(faults.targetsOf(fault)));
   }
 
   /** Records a message's sender, receiver and type. Returns a hash of its content, or 0 for overhead like TCP acks. */
@@ -238,7 +277,7 @@ export class ExchangeWatch {
     const { busyRoutes } = this.#options;
     const routes = findCycles(exchange);
     const usual = routes.filter(({ from, type }) => busyRoutes?.includes(nameRoute(view.kindOf(from), type)));
-    if (usual.length === routes.length || !this.#isAfterFaults) return;
+    if (usual.length === routes.length || !this.#isAfterFaults(exchange.hasClient)) return;
     const precedesFaults = exchange.origin < this.state.faults[0]!.eventIndex;
     const mayBeUsual = precedesFaults || usual.length > 0 || busyRoutes === undefined;
     this.#report(exchange, `${exchange.hops} in a row so far, each caused by the one before`, mayEnd || mayBeUsual);
@@ -260,19 +299,25 @@ export class ExchangeWatch {
     const nodes = [...new Set(routes.map(({ from }) => from))].sort((left, right) => left - right);
     const groups = nodes.map((node) => view.kindOf(node));
     if (nodes.length === 0 || !groups.every((group) => isRuleOn(this.#options.disabledRules, RULE, group))) return;
-    const fault = this.state.faults.findLast(({ eventIndex }) => eventIndex <= origin);
-    const start = origin === 0 ? 'startup' : `event ${origin}`;
-    const after = fault === undefined ? '' : `, after the ${fault.kind} at ${formatMicros(fault.atMicros)}`;
     const seen =
       `${listOf(nodes.map((node) => view.nameOf(node)))} keep sending each other the same ` +
       `${listOf(routes.map(({ type }) => type).sort())} messages nonstop: ${extent}. ` +
-      `The chain goes back to ${start}${after}. If this is intended, add rules: { disable: ['${RULE}:${groups[0]}'] }`;
+      `${this.#describeOrigin(exchange)}. If this is intended, add rules: { disable: ['${RULE}:${groups[0]}'] }`;
     const subject = `messages from ${listOf(groups)} never stop`;
     const finding: RuleFinding = { rule: RULE, subject, expected: EXPECTED, seen, isWarning };
     const details = { title: findings.titleOf(finding), ...(origin > 0 && { evidence: origin }) };
     // Stop here, because the rest of the run would be slow and reveal nothing new.
     if (findings.wouldFail(finding)) this.#world.results.findings.violation(RULE, EXPECTED, seen, nodes, details);
     else findings.add(finding, nodes[0], { eventIndex: eventCount, atMicros: nowMicros });
+  }
+
+  /** Names the event that started a chain, and the last fault before it. Prefers a fault that touches the chain. */
+  #describeOrigin({ origin, hasClient }: Pick<Exchange, 'origin' | 'hasClient'>): string {
+    const earlier = this.state.faults.filter(({ eventIndex }) => eventIndex <= origin);
+    const fault = earlier.findLast(({ isOnClients }) => hasClient || !isOnClients) ?? earlier.at(-1);
+    const start = origin === 0 ? 'startup' : `event ${origin}`;
+    const after = fault === undefined ? '' : `, after the ${fault.name} at ${formatMicros(fault.atMicros)}`;
+    return `The chain goes back to ${start}${after}`;
   }
 }
 

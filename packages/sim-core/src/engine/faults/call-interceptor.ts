@@ -170,8 +170,9 @@ export class CallInterceptor {
     this.#resolve(chosen, call);
     const { position, previousMicros } = chosen;
     this.affectedCalls.push({ position, node: node.id, atMicros: this.#world.nowMicros, previousMicros });
-    this.#world.exchanges.noteFault('call-fault', this.#durationOf(position));
-    const { restartAfterMicros } = this.#faultAt(position);
+    const { action, restartAfterMicros } = this.#faultAt(position);
+    const targets = action === 'crash-callee' ? [node.id, call.callee!] : [node.id];
+    this.#world.exchanges.noteFault(`call-fault (${action})`, targets, this.#durationOf(position));
     if (restartAfterMicros !== undefined)
       this.#addEffect({ position, node: node.id, failedBoot: node.bootCount }, restartAfterMicros);
     return position;

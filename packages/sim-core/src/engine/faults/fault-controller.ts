@@ -87,7 +87,7 @@ export class FaultController {
     return this.#kinds.get(kind)!;
   }
 
-  #targetsOf(fault: AnyFault): readonly Target[] {
+  targetsOf(fault: AnyFault): readonly Target[] {
     return targetsIn(fault, this.#effectOf(fault).fields);
   }
 
@@ -182,7 +182,7 @@ export class FaultController {
     const effect = this.#effectOf(fault);
     this.faults[position] = fault;
     this.fired.push(position);
-    if (fault.kind !== 'call-fault') this.#world.exchanges.noteFault(fault.kind);
+    if (fault.kind !== 'call-fault') this.#world.exchanges.noteFault(fault.kind, this.targetsOf(fault));
     this.#effectsAtStart[position] = this.#world.results.tally.effectsOf(fault.kind);
     this.#world.results.tally.sometimes(`fault/${fault.kind}`);
     const nodes = this.#nodesOf(fault);
@@ -289,7 +289,7 @@ export class FaultController {
 
   /** Returns the nodes that a fault targets. Its roles must already have been replaced with node ids. */
   #nodesOf(fault: AnyFault): SimNode[] {
-    return this.#targetsOf(fault).map((target) => this.#world.nodes[target as NodeId] as SimNode);
+    return this.targetsOf(fault).map((target) => this.#world.nodes[target as NodeId] as SimNode);
   }
 
   /** Resets the node components that this fault kind affects, then reapplies the active faults. */
@@ -381,7 +381,7 @@ export class FaultController {
   /** The active faults that target the node, in the order in which they started. */
   #activeOn(node: SimNode): AnyFault[] {
     if (this.isHealed(node.id)) return [];
-    return this.#activeFaults().filter((fault) => this.#targetsOf(fault).includes(node.id));
+    return this.#activeFaults().filter((fault) => this.targetsOf(fault).includes(node.id));
   }
 
   #startedFaults(): StartedFault[] {
