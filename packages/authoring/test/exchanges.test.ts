@@ -131,6 +131,16 @@ describe('an exchange that never ends', () => {
   });
 });
 
+it('describes the busiest link and what started its messages, even if they change', () => {
+  const scenario = scenarioWith((offset) => [offset + 1]);
+  const timeline = new Timeline(scenario, '0', planOf(scenario));
+  const world = timeline.worldAt(0);
+  world.runUntil(SECOND);
+  expect(world.exchanges.describeBusiestLink()).toMatch(
+    /^The busiest link was from peer\d to peer\d, in a chain of at least \d{4} .* event 2, after the crash at 0\.1/,
+  );
+});
+
 describe('a loop during a fault that lasts until after the run', () => {
   const idle = program({ start: () => ({}), on: { sync() {} } });
   const pause = (node: number): Fault => ({ kind: 'pause', nodes: [node], at: 50_000, until: 2 * SECOND });

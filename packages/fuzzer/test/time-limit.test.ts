@@ -28,7 +28,7 @@ afterEach(() => {
 const usual = runSeed(tokenRing, '0');
 
 /** Runs a seed, advancing each clock by the given multiple of the limit over the course of the run. */
-function runTaking({ wall, processor }: typeof clocks): string {
+function runTaking({ wall, processor }: typeof clocks, scenario = tokenRing): string {
   let last = 0;
   const peek = ({ i }: { i: number }): void => {
     if (i <= last) return;
@@ -36,13 +36,20 @@ function runTaking({ wall, processor }: typeof clocks): string {
     clocks.wall += (wall * LIMIT_MILLIS) / usual.events;
     clocks.processor += (processor * LIMIT_MILLIS) / usual.events;
   };
-  return runSeed(tokenRing, '0', { peek }).fingerprint;
+  return runSeed(scenario, '0', { peek }).fingerprint;
 }
 
 it('stops a run between events when its CPU time is used up', () => {
   expect(runStoppable(() => runTaking({ wall: 2, processor: 2 }), LIMIT_MILLIS)).toEqual({
     end: 'stopped',
     message: expect.stringContaining('no result after 1000 s of CPU time. The run was stopped after event'),
+  });
+});
+
+it('names the busiest link of a run that it stops', () => {
+  const longer = { ...tokenRing, durationMicros: 10 * tokenRing.durationMicros };
+  expect(runStoppable(() => runTaking({ wall: 0.25, processor: 0.25 }, longer), LIMIT_MILLIS)).toMatchObject({
+    message: expect.stringMatching(/virtual time\. The busiest link was from n\d to n\d\. Give it more time/),
   });
 });
 

@@ -163,8 +163,9 @@ export class TimeLimit {
   }
 }
 
-function describeStop({ events, atMicros, awaited }: Heartbeat): string {
+function describeStop({ events, atMicros, awaited, describeBusiestLink }: Heartbeat): string {
   const waiting = awaited === undefined ? '' : `, while waiting for '${awaited}' to hold`;
   const remedy = 'Give it more time with --seed-time, or with `seedLimitMillis` in a test';
-  return `The run was stopped after event ${events}, at ${formatMicros(atMicros)} of virtual time${waiting}. ${remedy}`;
+  const stop = `The run was stopped after event ${events}, at ${formatMicros(atMicros)} of virtual time${waiting}`;
+  return [stop, describeBusiestLink(), remedy].filter((sentence) => sentence !== undefined).join('. ');
 }

@@ -35,6 +35,8 @@ const COMPARED_EVENTS = 500;
 const LIMITS = { hops: 100_000, events: 1_000_000, inFlight: 100_000 };
 /** A message chain counts as finished after this many unrelated events, plus the length of the event queue. */
 const SILENT_EVENTS = 1_000;
+/** The busiest link is chosen from this many of the latest samples. */
+const RECENT_SAMPLES = 32;
 
 export interface ExchangeOptions {
   /** The senders and message types that loop nonstop even without faults, such as `follower fetch`. */
@@ -48,6 +50,14 @@ interface Route {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly type: string;
+}
+
+/** A sampled message between two nodes, and its place in a chain. */
+interface Sample {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly origin: number;
+  readonly hops: number;
 }
 
 /** A long chain of messages that all stem from one event, and which is being watched for an endless loop. */
@@ -109,6 +119,8 @@ export class ExchangeWatch {
   readonly #clients: readonly Target[];
   readonly #options: ExchangeOptions;
   readonly #eventCost: number;
+  /** A ring buffer, with undefined for other events. Checkpoints omit it, because it doesn't affect the run. */
+  readonly #samples: (Sample | undefined)[] = [];
   // A hash of the message's content, captured at the start of the current event.
   #content = 0;
   #stateBefore = 0;
@@ -197,8 +209,10 @@ export class ExchangeWatch {
 
   #sample(): void {
     const { queue, eventCount } = this.#world;
-    const { origin, hops } = queue;
+    const { origin, hops, source: from, node: to } = queue;
     const { followed, postponed } = this.state;
+    const isOnLink = queue.kind === MESSAGE && from !== to;
+    this.#samples[(eventCount / SAMPLE_EVENTS) % RECENT_SAMPLES] = isOnLink ? { from, to, origin, hops } : undefined;
     if (followed.size === 0 && hops < LONG_HOPS && !this.#isCrowded) return;
     if (!isRuleOn(this.#options.disabledRules, RULE)) return;
     for (const exchange of followed.values()) {
@@ -207,7 +221,7 @@ export class ExchangeWatch {
     }
     const leastHops = postponed.get(origin) ?? (this.#isCrowded ? 2 : LONG_HOPS);
     if (queue.kind !== MESSAGE || hops < leastHops || followed.has(origin)) return;
-    const hasClient = this.#clients.includes(queue.source) || this.#clients.includes(queue.node);
+    const hasClient = this.#hasClient({ from, to });
     if (!this.#isWorthFollowing(hasClient)) return;
     const counts = { firstHops: hops, hops, events: 0, lastEventIndex: eventCount, nextCountEvents: COMPARED_EVENTS };
     followed.set(origin, {
@@ -229,6 +243,10 @@ export class ExchangeWatch {
 
   get #isCrowded(): boolean {
     return this.#world.queue.size * this.#eventCost > LIMITS.inFlight;
+  }
+
+  #hasClient({ from, to }: Pick<Route, 'from' | 'to'>): boolean {
+    return this.#clients.includes(from) || this.#clients.includes(to);
   }
 
   #isWorthFollowing(hasClient: boolean): boolean {
@@ -309,6 +327,22 @@ export class ExchangeWatch {
     // Stop here, because the rest of the run would be slow and reveal nothing new.
     if (findings.wouldFail(finding)) this.#world.results.findings.violation(RULE, EXPECTED, seen, nodes, details);
     else findings.add(finding, nodes[0], { eventIndex: eventCount, atMicros: nowMicros });
+  }
+
+  /** Names the link with the most recent messages, and what started them if they form a long chain. */
+  describeBusiestLink(): string | undefined {
+    const { view } = this.#world;
+    const samples = this.#samples.filter((sample) => sample !== undefined);
+    const [busiest] = samples
+      .map(({ from, to }) => samples.filter((other) => other.from === from && other.to === to))
+      .sort((left, right) => right.length - left.length);
+    // A single sample doesn't show that a link is busy.
+    if (busiest === undefined || busiest.length < 2) return undefined;
+    const longest = busiest.sort((left, right) => right.hops - left.hops)[0]!;
+    const link = `The busiest link was from ${view.nameOf(longest.from)} to ${view.nameOf(longest.to)}`;
+    if (longest.hops < LONG_HOPS) return link;
+    const origin = this.#describeOrigin({ origin: longest.origin, hasClient: this.#hasClient(longest) });
+    return `${link}, in a chain of at least ${longest.hops} messages, each caused by the one before. ${origin}`;
   }
 
   /** Names the event that started a chain, and the last fault before it. Prefers a fault that touches the chain. */

@@ -13,6 +13,8 @@ export interface Heartbeat {
   readonly atMicros: Micros;
   /** The property that missed its deadline and is still being waited for, if any. */
   readonly awaited: string | undefined;
+  /** Describes the link with the most recent messages, if there is one. */
+  describeBusiestLink(): string | undefined;
 }
 
 let listener: ((heartbeat: Heartbeat) => void) | undefined;
@@ -43,8 +45,13 @@ export function limitRuns(next: RunLimit | undefined): void {
 
 /** Does periodic work that is too expensive to do after every event. */
 export function beat(world: World): void {
-  const { eventCount: events, nowMicros: atMicros, realms, overtime } = world;
-  const position = (): Heartbeat => ({ events, atMicros, awaited: overtime.awaited });
+  const { eventCount: events, nowMicros: atMicros, realms, overtime, exchanges } = world;
+  const position = (): Heartbeat => ({
+    events,
+    atMicros,
+    awaited: overtime.awaited,
+    describeBusiestLink: () => exchanges.describeBusiestLink(),
+  });
   const isRare = (events & RUNAWAY_MASK) === 0;
   if (isRare) checkRunaway(world);
   if (limit === undefined) world.beatMask = HEARTBEAT_MASK;
