@@ -12,10 +12,14 @@ export interface Documented {
 
 export interface Declaration extends Documented {
   readonly name: string;
+  /** Tells apart declarations that have the same name. */
+  readonly id: string;
   /** The file in `types/`. */
   readonly file: string;
   /** The members of an interface or class. If there are any, `code` stops before them. */
   readonly members: readonly Documented[];
+  /** The local names of the types and constants that the declaration mentions. */
+  readonly mentions: readonly string[];
 }
 
 interface TypesFile {
@@ -65,12 +69,29 @@ function parseTypes(file: string): TypesFile {
       parsed.declarations.set(name, {
         ...(overloaded === undefined ? own : { ...overloaded, code: `${overloaded.code}\n${own.code}` }),
         name: name.replace(/\$\d+/, ''),
+        id: `${file} ${name}`,
         file,
         members: members.map(({ start, end }: any) => documented(start, end)),
+        mentions: [...(overloaded?.mentions ?? []), ...mentionsIn(node)],
       });
     }
   }
   return parsed;
+}
+
+/** Returns the names that a syntax tree refers to, except for its own type parameters. */
+function mentionsIn(tree: object): string[] {
+  const names = new Set<string>();
+  const parameters = new Set<string>();
+  const visit = (node: any): void => {
+    if (typeof node !== 'object' || node === null) return;
+    if (node.type === 'TSTypeParameter') parameters.add(node.name.name);
+    const { name } = node.typeName ?? node.exprName ?? node.superClass ?? node.expression ?? {};
+    if (name !== undefined) names.add(name);
+    for (const child of Object.values(node)) visit(child);
+  };
+  visit(tree);
+  return [...names].filter((name) => !parameters.has(name));
 }
 
 /** Resolves a local name in `file` to its declaration, following imports. */

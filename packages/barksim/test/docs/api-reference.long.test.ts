@@ -18,7 +18,6 @@ const ENTRIES = await Promise.all(
     .flatMap(([subpath, files]) => (typeof files === 'string' ? [] : [{ entry: `barksim${subpath.slice(1)}`, files }]))
     .map(async ({ entry, files }) => ({ entry, exports: await readExports(files) })),
 );
-const PUBLIC_NAMES = new Set(ENTRIES.flatMap(({ exports }) => exports.map(({ name }) => name)));
 
 const block = (code: string): string => `\`\`\`ts\n${code.trim()}\n\`\`\``;
 const cell = (text: string): string => text.replaceAll(/\s+/g, ' ').replaceAll('|', '\\|');
@@ -59,40 +58,108 @@ function describe({
   ];
 }
 
-const TYPE_SUFFIXES =
-  'Options|Settings|Details|Functions|Context|Limits|Failures?|Migration|Condition|Name|Report|Result';
-const DOCUMENTED_TYPE = new RegExp(String.raw`\b(?:[A-Z]\w*)?(?:${TYPE_SUFFIXES})\b|\bScripted\w+`, 'g');
+const INTERNAL = "Its members are internal, so don't rely on them.";
 
-/** Returns the option and result types that declarations use but no entry point exports. */
-function unexportedTypes(declarations: readonly Declaration[]): Declaration[] {
-  const all = new Set(declarations);
-  for (const { file, code } of all) {
-    for (const [name] of code.matchAll(DOCUMENTED_TYPE)) {
-      const found = PUBLIC_NAMES.has(name) ? undefined : findDeclaration(file, name);
-      if (found !== undefined) all.add(found);
-    }
-  }
-  return [...all].slice(declarations.length);
+/** Types whose entry has a note instead of members. Their members would bring the whole engine into the reference. */
+const OPAQUE_TYPES = new Map([
+  ...[
+    'BatchRunner',
+    'BatchTask',
+    'Checker',
+    'EndRule',
+    'ExtendingProgram',
+    'Extension',
+    'FaultDefinition',
+    'Learning',
+    'NodeKind',
+    'ProcessCluster',
+    'ProcessState',
+    'RaftCore',
+    'RaftMessage',
+    'RaftState',
+    'RaftTimer',
+    'WorldSpec',
+  ].map((name) => [name, INTERNAL] as const),
+  ['RaftRules', "Its members are the functions in `correctRaftRules`, in barksim's source."],
+  ['Histogram', 'It comes from prom-client.'],
+  ['Registry', 'It comes from prom-client.'],
+]);
+
+function withoutInternals(declaration: Declaration): Declaration {
+  const { name, code, description } = declaration;
+  const note = OPAQUE_TYPES.get(name);
+  if (note === undefined) return declaration;
+  const opaque = { code: `${code.split(' ')[0]} ${name}`, description: `${description}\n\n${note}`.trim() };
+  return { ...declaration, ...opaque, members: [], mentions: [] };
 }
 
-function describeEntry(entry: string, exports: readonly Export[]): string {
-  const ofKind = (kind: Export['kind']): Export[] => exports.filter((each) => each.kind === kind);
-  const isConstant = ({ code }: Export): boolean => code.startsWith('const');
+const mentionedBy = ({ file, mentions }: Declaration): Declaration[] =>
+  mentions.flatMap((name) => findDeclaration(file, name) ?? []);
+
+interface Page {
+  readonly entry: string;
+  readonly file: string;
+  readonly functions: readonly Declaration[];
+  readonly classes: readonly Declaration[];
+  readonly constants: readonly Declaration[];
+  readonly types: readonly Declaration[];
+}
+
+/** Puts each export on its entry point's page, and each other type on the first page that mentions it. */
+function planPages(): Page[] {
+  const placed = new Set(ENTRIES.flatMap(({ exports }) => exports.map(({ id }) => id)));
+  return ENTRIES.map(({ entry, exports }) => {
+    const all: Declaration[] = [...exports];
+    for (const declaration of all) {
+      for (const mentioned of mentionedBy(declaration)) {
+        if (!placed.has(mentioned.id)) all.push(withoutInternals(mentioned));
+        placed.add(mentioned.id);
+      }
+    }
+    const unexported = all.slice(exports.length).sort((left, right) => left.name.localeCompare(right.name, 'en'));
+    const ofKind = (kind: Export['kind']): Export[] => exports.filter((each) => each.kind === kind);
+    return {
+      entry,
+      file: `${path.basename(entry)}.md`,
+      functions: ofKind('function'),
+      classes: ofKind('value').filter(({ code }) => !code.startsWith('const')),
+      constants: ofKind('value').filter(({ code }) => code.startsWith('const')),
+      types: [...ofKind('type'), ...unexported],
+    };
+  });
+}
+
+const PLANNED_PAGES = planPages();
+
+const headingsOf = ({ functions, classes, types }: Page): Declaration[] => [...functions, ...classes, ...types];
+const declarationsOf = (page: Page): Declaration[] => [...headingsOf(page), ...page.constants];
+const pageHas = (page: Page, { id }: Declaration): boolean => declarationsOf(page).some((each) => each.id === id);
+
+function linkTo(declaration: Declaration): string {
+  const page = PLANNED_PAGES.find((each) => pageHas(each, declaration))!;
+  const slug = declaration.name.toLowerCase();
+  // Headings that only differ in case get numbered anchors.
+  const namesakes = headingsOf(page).filter(({ name }) => name.toLowerCase() === slug);
+  const position = namesakes.findIndex(({ id }) => id === declaration.id);
+  const anchor = position < 0 ? 'constants' : `${slug}${position === 0 ? '' : `-${position}`}`;
+  return `[\`${declaration.name}\`](${page.file}#${anchor})`;
+}
+
+function describePage(page: Page): string {
+  const mentioned = declarationsOf(page).flatMap(mentionedBy);
+  const links = new Set(mentioned.filter((each) => !pageHas(page, each)).map(linkTo));
   const sections = {
-    Functions: ofKind('function').flatMap(describe),
-    Classes: ofKind('value')
-      .filter((each) => !isConstant(each))
-      .flatMap(describe),
+    Functions: page.functions.flatMap(describe),
+    Classes: page.classes.flatMap(describe),
     Constants: table(
       'constant',
-      ofKind('value')
-        .filter(isConstant)
-        .map(({ code, description }) => [code.slice('const '.length), description]),
+      page.constants.map(({ code, description }) => [code.slice('const '.length), description]),
     ),
-    Types: [...ofKind('type'), ...unexportedTypes(exports)].flatMap(describe),
+    Types: page.types.flatMap(describe),
+    'Types on other pages': links.size === 0 ? [] : [[...links].sort().join(',\n')],
   };
   const paragraphs = [
-    `# ${entry}`,
+    `# ${page.entry}`,
     'This page is generated from the doc comments. See also [the other entry points](../../README.md#api).',
     ...Object.entries(sections).flatMap(([title, texts]) => (texts.length === 0 ? [] : [`## ${title}`, ...texts])),
   ];
@@ -117,10 +184,9 @@ it('the examples and the declarations have no type errors', () => {
   expect(typeErrors({ moduleDetection: 'force', skipLibCheck: false })).toBe('');
 });
 
-it.each(ENTRIES)('the page for $entry is up to date', async ({ entry, exports }) => {
-  const page = `${path.basename(entry)}.md`;
+it.each(PLANNED_PAGES)('the page for $entry is up to date', async (page) => {
   expect(fs.readFileSync(path.join(PAGES, '../../README.md'), 'utf8')).toContain(
-    `[\`${entry}\`](reference/api/${page})`,
+    `[\`${page.entry}\`](reference/api/${page.file})`,
   );
-  await expect(describeEntry(entry, exports)).toMatchFileSnapshot(path.join(PAGES, page));
+  await expect(describePage(page)).toMatchFileSnapshot(path.join(PAGES, page.file));
 });
