@@ -47,7 +47,7 @@ export function extendScenario(
     severities: SEVERITY_OF_RULE,
     findBlindChecks: noticesLoss(scenario.options) ? () => [] : findBlindChecks,
     isUsualLine,
-    obligations: obligationsOf(clusterGroups, scenario.test?.serialRuns !== undefined),
+    obligations: obligationsOf(clusterGroups, scenario.test?.serialRuns === true),
     faultKinds: SERVICE_FAULTS,
     steering,
     findTargets: (cluster) => steering.findTargets(cluster),
@@ -61,7 +61,7 @@ export function extendScenario(
       bindGroup(scenario.test.functions, cluster);
     },
     work: driver && STEPS,
-    namedSeeds: scenario.test?.serialRuns && new SerialTrials(scenario),
+    namedSeeds: scenario.test?.serialRuns === true ? new SerialTrials(scenario) : undefined,
     runProfiling: (setup) => relearnProfile(complete(setup), profileOf(scenario)),
     learn: (setup) => findProfile(complete(setup)),
     usualBehavior: () => profileOf(scenario).usual,

@@ -100,7 +100,7 @@ export function describeSerialRuns(
   { style, width }: Pick<Terminal, 'style' | 'width'>,
   { serialRuns = {}, deferredSeeds = 0 }: Tested,
 ): string {
-  const { planned, compared = {}, dependent = 0, generated = {}, unusedIgnores = {} } = serialRuns;
+  const { planned, compared = {}, dependent = 0, generated = {} } = serialRuns;
   if (planned === undefined) return '';
   const [pairs = 0, faults = 0] = ['pairs', 'faults'].map((kind) => Number(Object.keys(planned[kind]!)[0]));
   const fields = summarizeFields(Object.keys(generated).sort());
@@ -120,7 +120,6 @@ export function describeSerialRuns(
     ...(fields.length === 0
       ? []
       : [`generated fields (vary by run, so lost updates can be missed): ${fields.join(', ')}`]),
-    ...describeNames('`ignore` entries that match nothing in fault-free runs', '', unusedIgnores),
   ];
   return [
     style.strong('Trials compared with serial runs'),

@@ -120,15 +120,13 @@ it('serial runs report what they compared and what they cannot detect', () => {
     "Trials compared with serial runs
       5 of 6 pairs of requests, 2 of 3 faults"
   `);
-  expect(describe({ planned: { ...planned, faults: { 0: 1 } }, dependent: 2, generated, unusedIgnores: { at: 1 } }))
-    .toMatchInlineSnapshot(`
+  expect(describe({ planned: { ...planned, faults: { 0: 1 } }, dependent: 2, generated })).toMatchInlineSnapshot(`
       "Trials compared with serial runs
         0 of 6 pairs of requests
         2 pairs cannot overlap, because one request needs the reply to the other
         to also compare interrupted requests, put \`call-fault\` in \`faults\` and add a request that writes
           to another node or a file
-        generated fields (vary by run, so lost updates can be missed): a.hash, b.hash, id in 3 places
-        \`ignore\` entries that match nothing in fault-free runs: at"
+        generated fields (vary by run, so lost updates can be missed): a.hash, b.hash, id in 3 places"
     `);
 });
 

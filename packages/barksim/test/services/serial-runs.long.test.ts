@@ -44,5 +44,5 @@ it('fuzz finds a race with two workers, and counts trials separately from seeds'
   writeProject(FILES);
   const { stdout } = await barksim(['fuzz', 'racy-bank', '--seeds', '1', '--workers', '2', '--no-shrink']);
   expect(stdout).toContain('racy-bank: 1 of 2 trials and 0 of 1 seed failed\n');
-  expect(stdout).toContain('POST /balance twice at once (replies.GET /balance)');
+  expect(stdout).toContain('POST /balance twice at once (replies.GET /balance.body');
 });

@@ -1,6 +1,6 @@
 /** Extra runs that test whether the checks can fail at all. They are excluded from the totals. */
 import {
-  coversTitle,
+  findAcceptEntry,
   KNOWN_FIELD,
   MISSING_FIELD,
   type Counts,
@@ -69,7 +69,7 @@ export function judgeBlindChecks(
     for (const finding of scenario.extension?.findBlindChecks?.(scenario, report, runAgain) ?? []) {
       const title = titleOfFinding(finding);
       const { rule, seen } = finding;
-      const entry = Object.keys(scenario.accept ?? {}).find((each) => coversTitle(each, title));
+      const entry = findAcceptEntry(scenario, title);
       if (entry !== undefined) remarks.push({ kind: 'accepted', title: entry, seen });
       else if (scenario.failOnWarnings === true) gaps.push({ rule, text: `${seen}.` });
       else remarks.push({ kind: 'warning', title, seen });

@@ -24,7 +24,7 @@ it.each([0, 1, 2, 3, 4].slice(0, sized(2, 5)))('passes a single instance in tria
 it('finds a race between two instances across SQLite, Redis and email, and shows its source lines', async () => {
   const report = await run(club.double, 'trial-0');
   const { violation, story } = await callFromEventLoop(() => withStory(club.double, failureOf(club.double, report)!));
-  expect(violation.title).toContain('mutation join twice at once (club.members, mail.mails, redis.joins:*)');
+  expect(violation.title).toContain('mutation join twice at once (extra row in club.members)');
   expect(story!.overlap!.join('\n')).toMatch(
     /^the first \w+ \w+ EXISTS.*club.mjs:\d+.*\nthe second \w+ \w+ EXISTS.*INCR.*\nthe first \w+ \w+ INCR/,
   );
@@ -33,7 +33,9 @@ it('finds a race between two instances across SQLite, Redis and email, and shows
 
 it('finds a GET that fills a cache with an old value', async () => {
   const { failures } = await fuzz(prices.staleCache, 3);
-  expect(failures).toMatchObject([{ title: 'data/serializable: GET /price and PUT /price at once (redis.price)' }]);
+  expect(failures).toMatchObject([
+    { title: 'data/serializable: GET /price and PUT /price at once (extra row in redis.price)' },
+  ]);
 });
 
 it('reports a route that only sets an expiring key as untested, unless the key is waived', async () => {
@@ -43,7 +45,7 @@ it('reports a route that only sets an expiring key as untested, unless the key i
 
 it('finds a race in a tRPC procedure', async () => {
   expect((await run(club.double, 'trial-1')).violations[0]?.title).toContain(
-    'POST /trpc/member.join twice at once (club.members, mail.mails, redis.joins:*)',
+    'POST /trpc/member.join twice at once (extra row in club.members)',
   );
 });
 

@@ -2,11 +2,12 @@
  * Checks the outcome of a trial (two concurrent requests, or one request with a fault). Its data and responses must
  * match those of a serial run, which sends requests one at a time without faults. Describes any difference.
  */
-import type { RuleFinding } from '@barksim/sim-core';
+import { titleOfFinding, type RuleFinding } from '@barksim/sim-core';
 import { isWriteRoute } from '@barksim/wire';
 import type { Expectation, Outcome, Reply, Sending } from './script.ts';
-import { compareSnapshots, withEchoes, type Difference, type Noise } from './snapshots/compare.ts';
-import { describeDifference, describePartialWrite, proposeIgnore } from './snapshots/describe-difference.ts';
+import { compareSnapshots, withEchoes, type Noise } from './snapshots/compare.ts';
+import { describeDifference, describePartialWrite } from './snapshots/describe-difference.ts';
+import { compareParts, type Part } from './snapshots/difference-parts.ts';
 import type { Snapshot } from './snapshots/snapshot.ts';
 
 export const RULE_OF_MODE = { race: 'data/serializable', serial: 'data/serializable', fault: 'data/atomic' } as const;
@@ -16,9 +17,25 @@ const EXPECTED = {
   'data/atomic': 'a successful request is applied completely, and a failed one completely or not at all',
 } as const;
 
-interface Comparison {
+/** Replaces the requests in a title, to accept a difference whichever requests cause it. */
+const ANY_REQUEST = 'any request';
+
+interface Comparison extends ReturnType<typeof compareParts> {
   readonly serial: Outcome;
-  readonly difference: Difference;
+}
+
+interface Trial extends Expectation {
+  /** The requests' name in a title, such as `POST /pay twice at once`. */
+  readonly name: string;
+  readonly route: string;
+  readonly isAccepted: (part: Part) => boolean;
+}
+
+export interface Judgment {
+  readonly finding: RuleFinding | undefined;
+  /** One finding for each difference that the scenario accepts. */
+  readonly accepted: readonly RuleFinding[];
+  readonly comparisons: readonly Comparison[];
 }
 
 type Verdict = Pick<RuleFinding, 'subject' | 'seen' | 'isWarning'>;
@@ -43,26 +60,50 @@ export function isRefusal({ status }: Reply): boolean {
  * Compares an outcome's data with each serial run (one request at a time, without faults) whose request order is
  * consistent with the outcome's replies. The closest match comes first.
  */
-export function compareWithSerial({ replies, state }: Outcome, all: readonly Outcome[], noise: Noise): Comparison[] {
+function compareWithSerial({ replies, state }: Outcome, trial: Trial): Comparison[] {
   return ordersFor(replies)
-    .flatMap((order) => findOrder(all, order) ?? [])
-    .map((serial) => ({ serial, difference: compareSnapshots(state, serial.state, noise) }))
-    .sort((left, right) => left.difference.rows.length - right.difference.rows.length);
+    .flatMap((order) => findOrder(trial.serial, order) ?? [])
+    .map((serial) => ({ serial, ...compareParts(state, serial.state, trial, trial.isAccepted) }))
+    .sort(
+      (left, right) =>
+        rowsOf(left.wrong).length - rowsOf(right.wrong).length || left.accepted.length - right.accepted.length,
+    );
 }
 
-/** Returns a finding unless the data and responses match those of a fault-free run with one request at a time. */
+/**
+ * Compares the data and responses with those of fault-free runs that send one request at a time. `accepts` says whether
+ * the scenario accepts a title.
+ */
 export function judge(
-  sending: Sending,
+  { mode, order, examples }: Sending,
   outcome: Outcome,
-  expected: Expectation,
-  ignore: readonly string[],
-): RuleFinding | undefined {
-  const { generated, times, span } = expected;
-  const noise = { generated, times, span, ignore };
-  const routes = sending.order.map((at) => sending.examples[at]!.route);
-  const verdict = (sending.mode === 'fault' ? judgeFault : judgeRace)(routes, outcome, expected, noise);
-  const rule = RULE_OF_MODE[sending.mode];
-  return verdict && { rule, expected: EXPECTED[rule], ...verdict };
+  expectation: Expectation,
+  accepts: (title: string) => boolean,
+): Judgment {
+  const rule = RULE_OF_MODE[mode];
+  const routes = order.map((at) => examples[at]!.route);
+  const racing = routes[0] === routes[1] ? `${routes[0]} twice` : routes.toSorted().join(' and ');
+  const name = mode === 'fault' ? `${routes[0]} with a fault` : `${racing} at once`;
+  const findAccepted = (part: Part): string | undefined =>
+    [name, ANY_REQUEST]
+      .map((each) => `${each} (${part.name})`)
+      .find((subject) => accepts(titleOfFinding({ rule, subject })));
+  const isAccepted = (part: Part): boolean => findAccepted(part) !== undefined;
+  const trial = { ...expectation, name, route: routes[0]!, isAccepted };
+  const comparisons = compareWithSerial(outcome, trial);
+  if (comparisons.length === 0) return { finding: undefined, accepted: [], comparisons };
+  const verdict = (mode === 'fault' ? judgeFault : judgeRace)(outcome, comparisons, trial);
+  const expected = EXPECTED[rule];
+  return {
+    comparisons,
+    finding: verdict && { rule, expected, ...verdict },
+    accepted: comparisons[0]!.accepted.map((part) => ({
+      rule,
+      expected,
+      subject: findAccepted(part)!,
+      seen: describeDifference([part.row])[0]!,
+    })),
+  };
 }
 
 /** Whether two runs have the same data, and the same reply to each request. */
@@ -76,34 +117,31 @@ export function isSameOutcome(one: Outcome, other: Outcome, noise: Noise): boole
   );
 }
 
-function judgeRace(
-  routes: readonly string[],
-  outcome: Outcome,
-  expected: Expectation,
-  noise: Noise,
-): Verdict | undefined {
-  const name = routes[0] === routes[1] ? `${routes[0]} twice at once` : `${routes.toSorted().join(' and ')} at once`;
-  const comparisons = compareWithSerial(outcome, expected.serial, noise);
-  const [closest] = comparisons;
-  if (closest === undefined) return undefined;
-  const inOrder = findOrder(expected.serial, orderOf(outcome.replies)) ?? closest.serial;
+function judgeRace(outcome: Outcome, comparisons: readonly Comparison[], trial: Trial): Verdict | undefined {
+  const { name } = trial;
+  const closest = comparisons[0]!;
+  const inOrder = findOrder(trial.serial, orderOf(outcome.replies)) ?? closest.serial;
   const statuses = `the requests get ${statusesOf(outcome)} in the race, and ${statusesOf(inOrder)} one at a time`;
   if (!isSame(closest)) {
     const lines = [
       `${name}: neither serial order produces this data`,
-      expected.how,
+      trial.how,
       statuses,
-      ...describeDifference(closest.difference).map((line) => `after the race, ${line}`),
+      ...describeDifference(rowsOf(closest.wrong)).map((line) => `after the race, ${line}`),
     ];
-    return violationOf(name, lines, closest.difference, noise);
+    return violationOf(trial.name, lines, closest.wrong);
   }
-  const data = noise.ignore.length === 0 ? 'The data' : "The data that isn't ignored";
-  const seen = `This happens if ${expected.how} (${statuses}). ${data} is correct.`;
-  if (hasError(outcome) && !expected.serial.some(hasError))
+  const data = closest.accepted.length === 0 ? 'The data' : 'Apart from the accepted differences, the data';
+  const seen = `This happens if ${trial.how} (${statuses}). ${data} is correct.`;
+  if (hasError(outcome) && !trial.serial.some(hasError))
     return { subject: `${name}: one fails`, seen, isWarning: true };
-  const alike = comparisons.filter((each) => isSame(each) && countAccepted(each.serial) >= countAccepted(outcome));
+  // No serial run has this data, so different replies are a symptom of the accepted difference.
+  if (closest.accepted.length > 0) return undefined;
+  const alike = comparisons.filter(
+    (each) => isSame(each) && each.accepted.length === 0 && countAccepted(each.serial) >= countAccepted(outcome),
+  );
   if (alike.length === 0) return { subject: `${name}: more succeed than in a serial run`, seen, isWarning: true };
-  const bodies = alike.map(({ serial }) => describeBodies(outcome, serial, noise));
+  const bodies = alike.map(({ serial }) => describeBodies(outcome, serial, trial));
   if (bodies.some((lines) => lines.length === 0)) return undefined;
   return {
     subject: `${name}: a reply differs`,
@@ -115,23 +153,17 @@ function judgeRace(
 /** Describes how the accepted requests' response bodies differ from the serial run. Empty if they match. */
 function describeBodies({ bodies }: Outcome, serial: Outcome, noise: Noise): string[] {
   if (bodies === undefined || serial.bodies === undefined) return [];
-  const { tables, rows } = compareSnapshots(bodies, serial.bodies, withEchoes(noise, serial.bodies, serial.state));
-  return describeDifference({ tables, rows: rows.filter(({ kind }) => kind === 'changed') });
+  const { rows } = compareSnapshots(bodies, serial.bodies, withEchoes(noise, serial.bodies, serial.state));
+  return describeDifference(rows.filter(({ kind }) => kind === 'changed'));
 }
 
-function judgeFault(
-  [route]: readonly string[],
-  outcome: Outcome,
-  expected: Expectation,
-  noise: Noise,
-): Verdict | undefined {
+function judgeFault(outcome: Outcome, comparisons: readonly Comparison[], trial: Trial): Verdict | undefined {
   const { replies, state, beforeRetry } = outcome;
-  const { serial, how } = expected;
-  const [closest] = compareWithSerial(outcome, serial, noise);
-  if (closest === undefined) return undefined;
+  const { serial, how, route } = trial;
+  const closest = comparisons[0]!;
   if (isSame(closest)) {
     const first = beforeRetry && { replies: replies.slice(0, 1), state: beforeRetry };
-    if (first === undefined || compareWithSerial(first, serial, noise).some(isSame)) return undefined;
+    if (first === undefined || compareWithSerial(first, trial).some(isSame)) return undefined;
     return {
       subject: `${route} is half applied until a retry`,
       seen: `${how}. The data is wrong until the client retries.`,
@@ -139,27 +171,27 @@ function judgeFault(
     };
   }
   // A successful read doesn't promise any write, so a service is free to skip filling its cache.
-  if (replies[0]!.isAccepted && !isWriteRoute(route!)) {
-    if (serial.some((each) => compareSnapshots(state, each.state, noise).rows.length === 0)) return undefined;
-    const seen = `${how}. In the end, ${describeDifference(closest.difference).join('; ')}.`;
+  if (replies[0]!.isAccepted && !isWriteRoute(route)) {
+    if (serial.some((each) => isSame(compareParts(state, each.state, trial, trial.isAccepted)))) return undefined;
+    const seen = `${how}. In the end, ${describeDifference(rowsOf(closest.wrong)).join('; ')}.`;
     return { subject: `${route} is answered after a fault, but half applied`, seen, isWarning: true };
   }
   // Runs without faults never take this path, so there's no way to know what data it should leave.
   if (isRefusal(replies[0]!)) {
-    const changes = describeDifference(closest.difference).join('; ');
+    const changes = describeDifference(rowsOf(closest.wrong)).join('; ');
     const seen = `${how}. The request gets ${statusesOf(outcome)}. In the end, ${changes}.`;
     return { subject: `${route} is refused after a fault, but changes data`, seen, isWarning: true };
   }
   const before = findOrder(serial, [])?.state;
-  const isLost = before !== undefined && compareSnapshots(state, before, noise).rows.length === 0;
+  const isLost = before !== undefined && compareSnapshots(state, before, trial).rows.length === 0;
   const lines = [
     isLost ? `${route} succeeds, but its changes are lost` : `no run of ${route} without faults leaves this data`,
     how,
     `${replies.length > 1 ? 'the request and its retry get' : 'the request gets'} ${statusesOf(outcome)}`,
-    ...describeFirstTry(replies.length > 1 ? beforeRetry : state, serial, noise),
-    ...describeDifference(closest.difference).map((line) => `in the end, ${line}`),
+    ...describeFirstTry(replies.length > 1 ? beforeRetry : state, serial, trial),
+    ...describeDifference(rowsOf(closest.wrong)).map((line) => `in the end, ${line}`),
   ];
-  return violationOf(`${route} with a fault`, lines, closest.difference, noise);
+  return violationOf(trial.name, lines, closest.wrong);
 }
 
 /** Lists what the first attempt wrote and what it left out. Empty unless the request was partially applied. */
@@ -171,20 +203,23 @@ function describeFirstTry(seen: Snapshot | undefined, serial: readonly Outcome[]
   return made.length === 0 || missing.length === 0 ? [] : [...labeled('written', made), ...labeled('missing', missing)];
 }
 
-/** Builds a violation. Its title names the tables that differ, so two bugs in one route are reported separately. */
-function violationOf(name: string, lines: readonly string[], difference: Difference, { ignore }: Noise): Verdict {
-  return {
-    subject: `${name} (${difference.tables.join(', ')})`,
-    seen: [...lines, `if this difference is expected, set ${proposeIgnore(difference, ignore)}`].join('\n'),
-  };
+/** Builds a violation. Its title names only the first wrong part, so accepting the title accepts nothing else. */
+function violationOf(name: string, lines: readonly string[], wrong: readonly Part[]): Verdict {
+  const [first, ...others] = [...new Set(wrong.map((part) => part.name))].sort();
+  const more = others.length === 0 ? [] : [`differences besides the one in the title: ${others.join(', ')}`];
+  return { subject: `${name} (${first})`, seen: [...lines, ...more].join('\n') };
+}
+
+function rowsOf(parts: readonly Part[]): Part['row'][] {
+  return [...new Set(parts.map(({ row }) => row))];
 }
 
 function findOrder(serial: readonly Outcome[], order: readonly number[]): Outcome | undefined {
   return serial.find(({ replies }) => orderOf(replies).join() === order.join());
 }
 
-function isSame({ difference }: Comparison): boolean {
-  return difference.rows.length === 0;
+function isSame({ wrong }: Pick<Comparison, 'wrong'>): boolean {
+  return wrong.length === 0;
 }
 
 function hasError({ replies }: Outcome): boolean {

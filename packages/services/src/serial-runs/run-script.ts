@@ -39,7 +39,6 @@ export interface Stage {
   /** The user's services, as one list of nodes per group. */
   readonly services: readonly (readonly NodeId[])[];
   readonly startDateMillis: number;
-  readonly ignore: readonly string[];
   readonly run: RunPlan;
 }
 
@@ -172,9 +171,9 @@ export function findVariations(run: ScriptRun, runVariant: () => ScriptRun): Var
 }
 
 /** Returns the differences to ignore when comparing with this run. */
-export function noiseOf({ startDateMillis, ignore }: Stage, { endMicros }: ScriptResult, variation: Variation): Noise {
+export function noiseOf({ startDateMillis }: Stage, { endMicros }: ScriptResult, variation: Variation): Noise {
   const span = { fromMillis: startDateMillis, untilMillis: startDateMillis + Math.ceil(endMicros / MILLISECOND) };
-  return { ...variation, span, ignore };
+  return { ...variation, span };
 }
 
 /** Returns the calls in a time range, each with the `occurrence` that a call fault would need to target it. */

@@ -1,6 +1,6 @@
 /** Runs inside the test process to send the requests for `serialRuns` and take snapshots of the resulting data. */
 import type { Guest } from '@barksim/processes';
-import { MILLISECOND, MINUTE, SECOND, type Micros, type NodeId, type Rule } from '@barksim/sim-core';
+import { findAcceptEntry, MILLISECOND, MINUTE, SECOND, type Micros, type NodeId, type Rule } from '@barksim/sim-core';
 import { isWriteRoute, mayBeSuccess, outcomeOfReply, type HttpState } from '@barksim/wire';
 import { routeOf } from '../recorded-requests/routes.ts';
 import { sleep, waitAtMost } from '../watch/waiting.ts';
@@ -37,7 +37,8 @@ const MAX_IDLE_MICROS: Micros = MINUTE;
 
 /** A `Script` together with the scenario options needed to execute it, as plain data. */
 export interface ScriptOptions extends Script {
-  readonly ignore: readonly string[];
+  /** The scenario's `rules.accept`. */
+  readonly accept: Readonly<Record<string, string>>;
   readonly stubs: readonly NodeId[];
   /** The enabled rules that compare this run with runs that send one request at a time. */
   readonly rules: readonly Rule[];
@@ -67,7 +68,7 @@ export class ScriptPlayer {
   }
 
   async play(): Promise<void> {
-    const { sending, expected, ignore, rules } = this.#script;
+    const { sending, expected, rules } = this.#script;
     const probe: ScriptProbe = this.#guest.probe;
     const result = await (sending === undefined ? this.#survey() : this.#try(sending)).catch((error: unknown) => {
       if (error instanceof ScriptProblem) return error;
@@ -83,7 +84,10 @@ export class ScriptPlayer {
       (snapshot) => restoreCells(snapshot, known),
       (name) => restoreName(name, known),
     );
-    const finding = judge(sending, result, restored, ignore);
+    const { mask } = this.#guest;
+    const accepts = (title: string): boolean => findAcceptEntry(this.#script, mask(title), mask) !== undefined;
+    const { finding, accepted } = judge(sending, result, restored, accepts);
+    for (const each of accepted) probe.report(each);
     const about = sending.mode === 'race' ? [{ type: 'race', startMicros: result.startMicros }] : undefined;
     if (finding !== undefined) probe.report({ ...finding, about });
   }

@@ -107,7 +107,7 @@ export function mapExpectation(
   return { serial: outcomes, generated: generated.map(rename), times: times.map(rename), ...rest };
 }
 
-export interface Expectation extends Omit<Noise, 'ignore'> {
+export interface Expectation extends Noise {
   /** The outcomes of sending the requests one at a time. Credentials are masked when these are stored in a plan. */
   readonly serial: readonly Outcome[];
   /** The routes that were originally requested, used to detect on replay that the workload has changed. */
@@ -188,8 +188,6 @@ export interface SerialRunCounts {
   readonly dependent?: number;
   /** The fields that weren't compared because their values are generated. Keys and foreign keys aren't listed. */
   readonly generated?: Counts;
-  /** The entries in `serialRuns.ignore` that don't match any table or field. */
-  readonly unusedIgnores?: Counts;
   /** For each route that couldn't be tested, the reasons why. */
   readonly problems?: Readonly<Record<string, Counts>>;
   /** Why `serialRuns` couldn't try any races or faults. Each key is a reason. */
@@ -240,7 +238,6 @@ export const SCRIPT = fields(
         dependent: count,
         compared: counts,
         generated: counts,
-        unusedIgnores: counts,
         problems: recordOf(counts),
         withoutTrials: counts,
       },

@@ -146,14 +146,14 @@ export class SerialTrials implements NamedSeeds {
   }
 
   #stageOf(scenario: Scenario, run: RunPlan): Stage {
-    const { test, clusterFor, startDateMillis = DEFAULT_START_MILLIS } = this.#extended;
+    const { clusterFor, startDateMillis = DEFAULT_START_MILLIS } = this.#extended;
     const base = (this.#base ??= withGuards(() => {
       scenario.learning!.learn(false);
       return scenario.drawWithoutFaults!(new SeededStreams('0'));
     }));
     const cluster = clusterFor(base);
     const services = ownGroupsOf(cluster).map((group) => cluster.roster.groups[group]!);
-    return { scenario, base, services, startDateMillis, ignore: test!.serialRuns!.ignore, run };
+    return { scenario, base, services, startDateMillis, run };
   }
 }
 
@@ -170,7 +170,6 @@ function countCompared(schedule: TrialSchedule, search: TrialSearch, kind: 'pair
   const isLeftOut = (field: string): boolean => !field.startsWith(`${BODIES}.`) && !schedule.references.includes(field);
   return {
     generated: countsOf(search.variation.generated.filter(isLeftOut).map((field) => search.mask(field))),
-    unusedIgnores: countsOf(schedule.unusedIgnores),
     compared: { [kind]: 1 },
   };
 }

@@ -20,7 +20,7 @@ import {
   type Stage,
 } from './run-script.ts';
 import { CONFIRM_MICROS, SETTLE_MICROS, type Example, type SurveyedRequest } from './script.ts';
-import { changedTables, findReferences, unusedIgnores, type Noise } from './snapshots/compare.ts';
+import { changedTables, findReferences, type Noise } from './snapshots/compare.ts';
 import { effectOf, listChanges, type Effect } from './snapshots/effect.ts';
 import { footprintOf, overlap, type Footprint } from './snapshots/footprint.ts';
 
@@ -42,7 +42,6 @@ export class Survey {
   readonly variations: Variations;
   /** The fields whose generated values also appear in another field, such as a random id and its foreign keys. */
   readonly references: readonly string[];
-  readonly unusedIgnores: readonly string[];
   readonly shiftsIds: boolean;
   /** Whether to compare the responses to read requests, because no request changes a database that barksim can read. */
   readonly usesReads: boolean;
@@ -62,7 +61,7 @@ export class Survey {
     const play = (variant: 0 | 1, shiftsIds: boolean): ScriptRun =>
       runScript(stage, planOf(stage, { variant, shiftsIds, prefix: this.#steps }));
     const plain = play(0, false);
-    const shifted = unlessWorse(() => play(0, true), plain, stage.ignore);
+    const shifted = unlessWorse(() => play(0, true), plain);
     const run = shifted ?? plain;
     this.report = run.report;
     this.shiftsIds = shifted !== undefined;
@@ -75,8 +74,6 @@ export class Survey {
     this.usesReads = effects.every(({ tables }) =>
       tables.every((table) => stubs.some((name) => table.startsWith(`${name}.`))),
     );
-    // An `ignore` entry might refer to responses, which the survey's snapshots don't include.
-    this.unusedIgnores = this.usesReads ? [] : unusedIgnores([run.state], stage.ignore);
     this.candidates = run.surveyed.flatMap(
       ({ step, method, index, origin, request, route: sent, status, isAccepted, atMicros, before, settled }, at) => {
         const { tables, leftOut } = effects[at]!;
@@ -89,7 +86,7 @@ export class Survey {
           example: { step, method, index, route, ...(!isAccepted && { writingStatus: status }) },
           writes: tables.length > 0 || mayWriteUnseen,
           values: [origin, ...slotsOf(request).map(({ value }) => value)],
-          footprint: footprintOf(before, settled, [...stage.ignore, ...restless]),
+          footprint: footprintOf(before, settled, restless),
           tables,
           leftOut: mayWriteUnseen ? [] : leftOut,
           calls: callsBetween(run, atMicros, untilMicros),
@@ -181,10 +178,10 @@ function effectOfRequest(surveyed: SurveyedRequest, noise: Noise, restless: read
  * Calls `play`, which repeats the `plain` run with database ids in a different range. Returns the new run, or undefined
  * if fewer of its requests succeed or change data, for example because the steps hard-code ids.
  */
-function unlessWorse(play: () => ScriptRun, plain: ScriptRun, ignore: readonly string[]): ScriptRun | undefined {
+function unlessWorse(play: () => ScriptRun, plain: ScriptRun): ScriptRun | undefined {
   const progressOf = ({ surveyed }: ScriptRun): number =>
     surveyed.reduce(
-      (sum, { isAccepted, before, after }) => sum + Number(isAccepted) + changedTables(before, after, ignore).length,
+      (sum, { isAccepted, before, after }) => sum + Number(isAccepted) + changedTables(before, after).length,
       0,
     );
   const run = orNoResult(play);

@@ -29,7 +29,7 @@ export interface TrialGroup {
 /**
  * The trials to run. Unless `report` is set, this is plain JSON with no request or row values, so it's safe to cache.
  */
-export interface TrialSchedule extends Pick<Survey, 'variations' | 'references' | 'unusedIgnores'> {
+export interface TrialSchedule extends Pick<Survey, 'variations' | 'references'> {
   /** The trials in the order that they run: all races first, then the fault trials. */
   readonly groups: readonly TrialGroup[];
   readonly leftOut: ReturnType<Survey['findLeftOut']>;
@@ -75,8 +75,8 @@ export function stubsOf({ faultableGroups, serverGroups = [], roster }: Cluster)
 }
 
 function scheduleOf(survey: Survey, { hasPairs, faultKinds, targets, partialLoss }: Scope): TrialSchedule {
-  const { variations, references, unusedIgnores, report } = survey;
-  const facts = { variations, references, unusedIgnores, leftOut: survey.findLeftOut() };
+  const { variations, references, report } = survey;
+  const facts = { variations, references, leftOut: survey.findLeftOut() };
   if (!survey.candidates.some(({ writes }) => writes)) {
     if (facts.leftOut.length > 0) return { ...facts, groups: [], report };
     throw new NoResult('no step sends an HTTP/1 request that writes', report);

@@ -5,17 +5,17 @@
 import {
   describeCallFault,
   describeSurvivors,
+  findAcceptEntry,
   MILLISECOND,
   SECOND,
   type Micros,
   type Plan,
-  type RuleFinding,
   type RunReport,
 } from '@barksim/sim-core';
 import { maskName } from '@barksim/sim-core/internal';
 import { maskPrivateValues } from '@barksim/wire';
 import { chooseHolds } from './choose-trials.ts';
-import { compareWithSerial, isSameOutcome, judge, orderOf, ordersFor } from './judge.ts';
+import { isSameOutcome, judge, orderOf, ordersFor, type Judgment } from './judge.ts';
 import {
   faultOn,
   callsBetween,
@@ -53,10 +53,9 @@ export interface Schedule
   readonly fault?: TrialFault | undefined;
 }
 
-interface Attempt {
+interface Attempt extends Judgment {
   readonly schedule: Schedule;
   readonly run: ScriptRun;
-  readonly finding: RuleFinding | undefined;
 }
 
 /**
@@ -239,22 +238,28 @@ export class TrialSearch {
       const attempt = mayHeal ? this.#attempt({ ...schedule, waitMicros: CONFIRM_MICROS }) : first;
       attempts.push(attempt);
       if (!hasWrongData(attempt)) continue;
-      // An accepted finding must not hide a finding from a later schedule.
+      // The run may still accept the finding by its masked title.
       const report = this.#reportOf(attempt);
       if (report.violations.length > 0) return report;
     }
-    return this.#reportOf(
+    const accepting = attempts.find(({ accepted }) => accepted.length > 0);
+    const worst =
       attempts.find(({ run }) => run.report.violations.length > 0) ??
-        attempts.find(hasWrongData) ??
-        attempts.find(({ finding }) => finding !== undefined) ??
-        attempts.find(({ run }) => run.report.remarks.length > 0) ??
-        attempts[0]!,
-    );
+      attempts.find(hasWrongData) ??
+      attempts.find(({ finding }) => finding !== undefined) ??
+      attempts.find(({ run }) => run.report.remarks.length > 0) ??
+      accepting ??
+      attempts[0]!;
+    const report = this.#reportOf(worst);
+    if (accepting === undefined || worst.accepted.length > 0) return report;
+    // Without its remark, the summary would say that the accepted difference never occurred.
+    const remarks = [...report.remarks, ...this.#reportOf(accepting).remarks];
+    return { ...report, remarks: [...new Map(remarks.map((each) => [each.title, each])).values()] };
   }
 
   #reportOf(attempt: Attempt): RunReport {
     const { run, scenario } = this.#stage;
-    return attempt.finding === undefined ? attempt.run.report : run(scenario, this.#withVerdict(attempt));
+    return isClean(attempt) ? attempt.run.report : run(scenario, this.#withVerdict(attempt));
   }
 
   #run(schedule: Schedule): ScriptRun {
@@ -265,22 +270,24 @@ export class TrialSearch {
 
   #attempt(schedule: Schedule): Attempt {
     const { waitMicros, how } = schedule;
-    const { ignore } = this.#stage;
+    const accepts = (title: string): boolean => findAcceptEntry(this.#stage.scenario, title) !== undefined;
     const script = this.#scriptOf(schedule);
     const run = this.#run(schedule);
     const serial: ScriptRun[] = [];
-    const find = (): RuleFinding | undefined =>
-      judge(script.sending!, run, { ...noiseOf(this.#stage, run, this.variation), serial, how }, ignore);
+    const find = (): Attempt => {
+      const expected = { ...noiseOf(this.#stage, run, this.variation), serial, how };
+      return { schedule, run, ...judge(script.sending!, run, expected, accepts) };
+    };
     for (const each of ordersToRun(schedule, run)) {
       serial.push(this.#serial(each, waitMicros));
-      if (find() === undefined) return { schedule, run, finding: undefined };
+      const attempt = find();
+      if (isClean(attempt)) return attempt;
     }
     // The difference might be in a generated field that stayed empty during the survey.
-    const closest = compareWithSerial(run, serial, noiseOf(this.#stage, run, this.variation));
-    const hasRightData = closest[0]?.difference.rows.length === 0;
-    for (const each of closest.slice(0, hasRightData ? 1 : 2))
-      if (find() !== undefined) this.#learnFrom(orderOf(each.serial.replies), schedule);
-    return { schedule, run, finding: find() };
+    const { comparisons } = find();
+    for (const each of comparisons.slice(0, comparisons[0]?.wrong.length === 0 ? 1 : 2))
+      if (find().finding !== undefined) this.#learnFrom(orderOf(each.serial.replies), schedule);
+    return find();
   }
 
   #learnFrom(order: readonly number[], { mode, waitMicros }: Schedule): void {
@@ -341,6 +348,10 @@ function describeFault(fault: TrialFault, calls: ScriptRun['calls']): string {
 function ordersToRun({ mode }: Schedule, { replies }: ScriptRun): number[][] {
   const orders = ordersFor(replies);
   return mode === 'fault' ? [[0], [], ...orders.filter(({ length }) => length > 1)] : orders;
+}
+
+function isClean({ finding, accepted }: Attempt): boolean {
+  return finding === undefined && accepted.length === 0;
 }
 
 function hasWrongData({ finding }: Attempt): boolean {

@@ -8,7 +8,7 @@ import { moveFaults, type Cluster, type RuleFacts, type Driver } from '@barksim/
 import { lastFaultEndMicros, type PlacedProgram } from '@barksim/authoring/protocols';
 import {
   checkName,
-  coversTitle,
+  findAcceptEntry,
   findFaultDefinition,
   MILLISECOND,
   MINUTE,
@@ -273,9 +273,9 @@ export class WorkloadTest implements Driver {
   }
 
   #completeScript(script: Script, cluster: Cluster, run: RuleFacts): ScriptOptions {
-    const { serialRuns } = this.#scenario.test!;
-    const rules = serialRuns === undefined ? [] : Object.values(RULE_OF_MODE).filter((rule) => run.isOn(rule));
-    return { ...script, ignore: serialRuns?.ignore ?? [], stubs: stubsOf(cluster), rules };
+    const { test, options } = this.#scenario;
+    const rules = Object.values(RULE_OF_MODE).filter((rule) => test!.serialRuns && run.isOn(rule));
+    return { ...script, accept: options.rules?.accept ?? {}, stubs: stubsOf(cluster), rules };
   }
 
   #deadlinesOf(plan: Plan, { servers }: TesterOptions, gracePeriod: GracePeriod): Deadline[] {
@@ -292,9 +292,9 @@ export class WorkloadTest implements Driver {
       },
     });
     const subjectOf = ({ name }: OpenStep): string => `the step ${name} never ends`;
-    const accepted = Object.keys(this.#scenario.options.rules?.accept ?? {});
+    const { rules = {} } = this.#scenario.options;
     const isAccepted = (step: OpenStep): boolean =>
-      accepted.some((entry) => coversTitle(entry, titleOfFinding({ rule: STEPS_END, subject: subjectOf(step) })));
+      findAcceptEntry(rules, titleOfFinding({ rule: STEPS_END, subject: subjectOf(step) })) !== undefined;
     // A hang that the scenario accepts must not hide another hang.
     const findHanging = ({ openSteps }: TestProgress): OpenStep | undefined =>
       openSteps.find((step) => !isAccepted(step)) ?? openSteps[0];

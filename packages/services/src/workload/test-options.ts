@@ -24,10 +24,9 @@ export interface WorkloadOptions<Settings = any> extends TestFunctions<Settings>
   readonly test?: TestOptions;
   /**
    * Finds incorrect data without you having to write a check. barksim sends `workload` requests in concurrent pairs, or
-   * singly with a fault, and requires the resulting data to match some serial run of the same requests. `ignore` lists
-   * tables and columns to leave out of the comparison, such as `jobs.attempts`. Default: false.
+   * singly with a fault, and requires the resulting data to match some serial run of the same requests. Default: false.
    */
-  readonly serialRuns?: boolean | { readonly ignore?: readonly string[] };
+  readonly serialRuns?: boolean;
 }
 
 /**
@@ -103,8 +102,7 @@ export interface TestDefinition {
   readonly maxSteps: number;
   /** The longest pause between steps, or undefined to use the default. */
   readonly maxPauseMicros: Micros | undefined;
-  /** The `serialRuns` option, or undefined if it is off. */
-  readonly serialRuns: { readonly ignore: readonly string[] } | undefined;
+  readonly serialRuns: boolean;
   /** The `test.env` option. */
   readonly env: Readonly<Record<string, string>>;
   /** The modules on the stack when `defineScenario` was called, innermost first. */
@@ -147,10 +145,7 @@ const OPTIONS: s.Entries<WorkloadOptions> = {
     pause: DURATION,
     env: s.recordOf(s.optional(s.text), "strings by name, such as { REGION: 'eu', BUG: process.env.BUG }"),
   }),
-  serialRuns: s.either(
-    [s.trueOrFalse, s.object({ ignore: s.listOf(s.nonBlank("a table or a column, such as 'jobs.attempts'")) })],
-    "true, or an object listing tables and columns to ignore, such as { ignore: ['audit_log', 'jobs.attempts'] }",
-  ),
+  serialRuns: s.trueOrFalse,
 };
 
 /** Validates the test options, or throws ContractError. Returns undefined if there are no test functions. */
@@ -158,8 +153,14 @@ export function readTestDefinition({ options, locate }: ExtendedScenario): TestD
   checkAddedOptions(options, OPTIONS);
   checkAccepted(options);
   checkWorkload(options);
-  const serialRuns = readSerialRuns(options);
-  const { name, setup, workload, finalCheck, test: { clients = 3, steps = 30, pause, env } = {} } = options;
+  const {
+    name,
+    setup,
+    workload,
+    finalCheck,
+    serialRuns = false,
+    test: { clients = 3, steps = 30, pause, env } = {},
+  } = options;
   if ((setup ?? workload ?? finalCheck) === undefined) {
     if (env === undefined) return undefined;
     throw new ContractError(
@@ -179,16 +180,12 @@ export function readTestDefinition({ options, locate }: ExtendedScenario): TestD
   };
 }
 
-function checkWorkload({ workload, test = {} }: Options): void {
+function checkWorkload({ workload, serialRuns, test = {} }: Options): void {
   const size = (['clients', 'steps', 'pause'] as const).find((option) => test[option] !== undefined);
   if (workload === undefined && size !== undefined)
     throw new ContractError(`\`test.${size}\` has no effect without a \`workload\``);
-}
-
-function readSerialRuns({ serialRuns = false, workload }: Options): TestDefinition['serialRuns'] {
-  if (serialRuns === false) return undefined;
-  if (workload === undefined) throw new ContractError('`serialRuns` has no requests to send: add a `workload`');
-  return { ignore: serialRuns === true ? [] : (serialRuns.ignore ?? []) };
+  if (workload === undefined && serialRuns === true)
+    throw new ContractError('`serialRuns` has no requests to send: add a `workload`');
 }
 
 function checkAccepted({ rules: { accept = {} } = {} }: Options): void {

@@ -1,23 +1,12 @@
 import { expect, it } from 'vitest';
-import {
-  changedTables,
-  compareSnapshots,
-  findReferences,
-  learnVarying,
-  NO_NOISE,
-  unusedIgnores,
-} from '../../src/serial-runs/snapshots/compare.ts';
-import {
-  describeDifference,
-  describePartialWrite,
-  proposeIgnore,
-} from '../../src/serial-runs/snapshots/describe-difference.ts';
+import { compareSnapshots, findReferences, learnVarying, NO_NOISE } from '../../src/serial-runs/snapshots/compare.ts';
+import { describeDifference, describePartialWrite } from '../../src/serial-runs/snapshots/describe-difference.ts';
 import type { Snapshot, Tables } from '../../src/serial-runs/snapshots/snapshot.ts';
 
 const db = (tables: Tables): Snapshot => ({ nodes: { db: tables }, unreadable: {} });
 
-function linesOf(seen: Tables, expected: Tables, generated: string[] = [], ignore: string[] = []): string[] {
-  return describeDifference(compareSnapshots(db(seen), db(expected), { ...NO_NOISE, generated, ignore }));
+function linesOf(seen: Tables, expected: Tables, generated: string[] = []): string[] {
+  return describeDifference(compareSnapshots(db(seen), db(expected), { ...NO_NOISE, generated }).rows);
 }
 
 it('learns generated columns, fields in JSON, and objects with generated keys', () => {
@@ -76,17 +65,6 @@ it('distinguishes keys and foreign keys from other generated fields', () => {
 it('does not treat equal timestamps as a reference', () => {
   const at = (changed: string) => ({ t: [{ created: '2030-01-01', changed }] });
   expect(linesOf(at('2030-01-01'), at('2030-01-02'), ['db.t.created', 'db.t.changed'])).toEqual([]);
-});
-
-it('suggests `ignore` entries that would hide a difference', () => {
-  const seen = { jobs: [{ data: { tries: 2 } }], log: [{ n: 1 }] };
-  const expected = { jobs: [{ data: { tries: 1 } }] };
-  expect(proposeIgnore(compareSnapshots(db(seen), db(expected), NO_NOISE))).toBe(
-    "serialRuns: { ignore: ['jobs.data.tries', 'log'] }",
-  );
-  expect(linesOf(seen, expected, [], ['jobs.data.tries', 'log'])).toEqual([]);
-  expect(changedTables(db(seen), db(expected), ['*.tries'])).toEqual(['db.log']);
-  expect(unusedIgnores([db(seen)], ['db', 'db.log.n', 'job'])).toEqual(['job']);
 });
 
 it('lists what a request wrote and what is missing, without secrets', () => {

@@ -23,10 +23,6 @@ it('reports a route as untested if it only changes a generated field', async () 
   ]);
 });
 
-it('reports a route as untested if it only changes an ignored field', async () => {
-  expect(Object.keys((await run(plans.ignoringDate)).tested.serialRuns!.problems!)).toContain('POST /renewals');
-});
-
 it("does not mistake a heartbeat for a request's effect", async () => {
   const { planned, problems } = (await run(plans.beating)).tested.serialRuns!;
   expect([planned!['pairs'], problems]).toEqual([{ 1: 1 }, {}]);

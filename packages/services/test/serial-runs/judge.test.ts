@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { isSameOutcome, judge, ordersFor } from '../../src/serial-runs/judge.ts';
 import type { Outcome } from '../../src/serial-runs/script.ts';
 import { NO_NOISE } from '../../src/serial-runs/snapshots/compare.ts';
+import type { Tables } from '../../src/serial-runs/snapshots/snapshot.ts';
 import { subjectsOf } from '../support/scripted-process.ts';
 
 const data = (balance: number) => ({ nodes: { db: { accounts: [{ balance }] } }, unreadable: {} });
@@ -18,14 +19,17 @@ function outcomeOf(statuses: readonly number[], balance: number, more: Partial<O
 /** Each payment adds 5. */
 const SERIAL = [outcomeOf([], 0), outcomeOf([200], 5), outcomeOf([200, 200], 10, { bodies: data(10) })];
 
-function findingsOf(
+function judgmentOf(
   mode: string,
   outcome: Outcome,
-  { serial = SERIAL, route = 'POST /pay', ignore = [] as string[] } = {},
+  { serial = SERIAL, route = 'POST /pay', accept = [] as string[], generated = [] as string[] } = {},
 ) {
   const sending = { mode, order: [0, 0], examples: [{ route }] };
-  return [judge(sending as never, outcome, { ...NO_NOISE, serial, how: 'it is delayed' }, ignore) ?? []].flat();
+  const expected = { ...NO_NOISE, generated, serial, how: 'it is delayed' };
+  return judge(sending as never, outcome, expected, (title) => accept.includes(title));
 }
+
+const findingsOf = (...args: Parameters<typeof judgmentOf>) => [judgmentOf(...args).finding ?? []].flat();
 
 it.each([
   [
@@ -49,7 +53,7 @@ describe('a race', () => {
   it.each([
     [[200, 200], 10, []],
     [[200, 409], 5, []],
-    [[200, 200], 5, ['POST /pay twice at once (db.accounts)']],
+    [[200, 200], 5, ['POST /pay twice at once (db.accounts.balance)']],
     [[200, 500], 5, ['warning: POST /pay twice at once: one fails']],
     [[200, 0], 10, ['warning: POST /pay twice at once: one fails']],
   ])('with the statuses %j and the balance %i gives %j', (statuses, balance, subjects) => {
@@ -69,18 +73,63 @@ describe('a race', () => {
     ]);
   });
 
-  it('does not call ignored data correct', () => {
-    const [warning] = findingsOf('race', outcomeOf([200, 500], 7), { ignore: ['accounts.balance'] });
-    expect(warning!.seen).toContain("The data that isn't ignored is correct.");
-  });
-
-  it('is reported with its statuses, its data and an `ignore` suggestion', () => {
+  it('is reported with its statuses and its data', () => {
     expect(findingsOf('race', outcomeOf([200, 0], 7))[0]!.seen.split('\n')).toEqual([
       'POST /pay twice at once: neither serial order produces this data',
       'it is delayed',
       'the requests get 200 and no reply in the race, and 200 and 200 one at a time',
       'after the race, balance is 7 instead of 10 in db.accounts',
-      "if this difference is expected, set serialRuns: { ignore: ['accounts.balance'] }",
+    ]);
+  });
+});
+
+describe('an accepted difference', () => {
+  const RACE = 'POST /pay twice at once';
+  const item = { id: 'item-1', views: 2, stock: 8 };
+  const other = { id: 'item-2', views: 0, stock: 0 };
+  const order = { item: 'item-1' };
+  const withTables = (tables: Tables, statuses = [200, 200]): Outcome =>
+    outcomeOf(statuses, 0, {
+      state: { nodes: { db: { items: [item, other], orders: [order], ...tables } }, unreadable: {} },
+    });
+  const options = (...subjects: string[]) => ({
+    serial: [withTables({})],
+    generated: ['db.items.id', 'db.orders.item'],
+    accept: subjects.map((subject) => `data/serializable: ${subject}`),
+  });
+  const lostView = { items: [{ ...item, views: 1 }, other] };
+
+  it.each<[string, Tables, string | undefined]>([
+    ['db.items.views', lostView, undefined],
+    ['db.items.views', { items: [{ ...item, views: 1, stock: 9 }, other] }, 'db.items.stock'],
+    ['db.items.views', { items: [{ ...item, views: 1 }] }, 'missing row in db.items'],
+    ['db.items.views', { ...lostView, orders: [{ item: 'item-2' }] }, 'db.items.id'],
+    ['extra row in db.orders', { orders: [order, order] }, undefined],
+    ['extra row in db.items', { items: [{ ...item, stock: 9 }, other, other] }, 'db.items.stock'],
+  ])('in %s, with the tables %j, leaves the difference %s', (part, tables, wrong) => {
+    for (const subject of [`${RACE} (${part})`, `any request (${part})`]) {
+      const { finding, accepted } = judgmentOf('race', withTables(tables), options(subject));
+      expect([finding?.subject, accepted[0]?.subject]).toEqual([wrong && `${RACE} (${wrong})`, subject]);
+    }
+  });
+
+  it('is the only one in its title', () => {
+    const [finding] = findingsOf('race', withTables({ items: [{ ...item, views: 1, stock: 9 }, other] }), options());
+    expect(finding!.subject).toBe(`${RACE} (db.items.stock)`);
+    expect(finding!.seen).toContain('differences besides the one in the title: db.items.views');
+  });
+
+  it('still fails on another route', () => {
+    const findings = findingsOf('race', withTables(lostView), options('POST /view twice at once (db.items.views)'));
+    expect(subjectsOf(findings)).toEqual([`${RACE} (db.items.views)`]);
+  });
+
+  it('covers the replies that differ because of it, but not a request that fails', () => {
+    const accepting = options(`${RACE} (db.items.views)`);
+    const serial = [{ ...withTables({}), bodies: data(2) }];
+    expect(findingsOf('race', { ...withTables(lostView), bodies: data(1) }, { ...accepting, serial })).toEqual([]);
+    expect(subjectsOf(findingsOf('race', withTables(lostView, [200, 500]), accepting))).toEqual([
+      `warning: ${RACE}: one fails`,
     ]);
   });
 });
@@ -89,8 +138,8 @@ describe('a fault', () => {
   it.each([
     ['POST /pay', [200], 5, []],
     ['POST /pay', [500, 200], 10, []],
-    ['POST /pay', [200], 0, ['POST /pay with a fault (db.accounts)']],
-    ['POST /pay', [500], 3, ['POST /pay with a fault (db.accounts)']],
+    ['POST /pay', [200], 0, ['POST /pay with a fault (db.accounts.balance)']],
+    ['POST /pay', [500], 3, ['POST /pay with a fault (db.accounts.balance)']],
     ['POST /pay', [400], 3, ['warning: POST /pay is refused after a fault, but changes data']],
     ['GET /pay', [200], 0, []],
     ['GET /pay', [200], 3, ['warning: GET /pay is answered after a fault, but half applied']],

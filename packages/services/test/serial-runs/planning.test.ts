@@ -176,7 +176,7 @@ it.each([
     const remarks = (sending.mode === 'race' ? race : serial).map((title) => ({ title }));
     return { verdict: 'pass', violations: [], remarks };
   };
-  const stage: any = { scenario: { build: () => ({ nodes: [tester] }) }, services: [], run, base: {}, ignore: [] };
+  const stage: any = { scenario: { build: () => ({ nodes: [tester] }) }, services: [], run, base: {} };
   const search = new TrialSearch(stage, { examples: [{}, {}, {}] } as never, { generated: [], times: [] });
   expect(search.raceTogether() !== undefined).toBe(counts);
 });

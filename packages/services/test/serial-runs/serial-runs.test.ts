@@ -28,7 +28,6 @@ describe('a lost update without a check', () => {
   it('has no credentials in its failure file', () => {
     expect(JSON.stringify(failure)).not.toContain('k3y-0f');
     expect(failure.recordingsWithCredentials).toBeUndefined();
-    expect(failure.violation.seen).toContain("ignore: ['GET /account.body.balance']");
   });
 
   it('is not considered fixed if its step now sends a different request', SLOW, async () => {
@@ -51,9 +50,10 @@ describe('a lost update without a check', () => {
     expect((await replay(bank.turnedOff)).outcome).toBe('unchecked');
   });
 
-  it('can be ignored by its field, or accepted by its title', SLOW, async () => {
-    expect((await replay(bank.ignoring)).outcome).toBe('not-reproduced');
-    expect((await replay(bank.accepting)).report.remarks).toMatchObject([{ kind: 'accepted', title: bank.RACE }]);
+  it('can be accepted by its title', SLOW, async () => {
+    const report = { remarks: [{ kind: 'accepted', title: bank.RACE }] };
+    expect(await replay(bank.accepting)).toMatchObject({ outcome: 'not-reproduced', report });
+    expect(await run(bank.accepting, 'trial-0')).toMatchObject({ verdict: 'pass', ...report });
   });
 });
 
@@ -87,12 +87,14 @@ describe('serialRuns', () => {
   });
 
   it('reports a route with no visible effect as untested', SLOW, async () => {
-    expect((await fuzz(bank.unseen, 2)).gaps).toMatchObject([{ rule: 'data/compared', subject: 'POST /deposits' }]);
+    expect((await fuzz(bank.unseen, 2)).gaps).toMatchObject([{ rule: 'data/compared', subject: 'POST /token' }]);
   });
 
   it('finds a duplicate call caused by a lost reply, unless it has an idempotency key', SLOW, async () => {
     const { violations } = await run(bank.withoutKey, 'trial-1');
-    expect(violations).toMatchObject([{ title: 'data/atomic: POST /deposits with a fault (ledger.POST /entries)' }]);
+    expect(violations).toMatchObject([
+      { title: 'data/atomic: POST /deposits with a fault (extra row in ledger.POST /entries)' },
+    ]);
     expect(await run(bank.withKey, 'trial-1')).toMatchObject({ verdict: 'pass', affectedCalls: [{}] });
   });
 
@@ -100,7 +102,7 @@ describe('serialRuns', () => {
     const failure = failureOf(bank.secretPath, await run(bank.secretPath, 'trial-0'))!;
     expect(failure.plan.script!.expected!.how).toContain('waits before POST ledger/**********');
     expect(JSON.stringify(failure)).not.toContain('opensesame');
-    expect(failure.violation.title).toMatch(/at once \(replies\.GET \/account\/\*+\)$/);
+    expect(failure.violation.title).toMatch(/at once \(replies\.GET \/account\/\*+\.body\.balance\)$/);
     expect(failure.violation.seen).not.toContain('body.changedAt');
     const replayed = await callFromEventLoop(() => replayFailure(bank.secretPath, failure));
     expect(replayed).toMatchObject({ outcome: 'reproduced', isSameRun: true });
@@ -118,7 +120,7 @@ describe('serialRuns', () => {
     expect(violations[0]!.seen).toContain('bank loses power right after its reply');
   });
 
-  it('reports a failed user check, even if the data is ignored', SLOW, async () => {
+  it('reports a failed user check, even if the difference is accepted', SLOW, async () => {
     expect((await run(bank.checked, 'trial-0')).violations).toMatchObject([{ property: 'no deposit comes between' }]);
   });
 

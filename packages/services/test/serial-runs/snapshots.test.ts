@@ -18,13 +18,12 @@ it('a secret cell is masked, and only a run with the same value restores it', ()
 });
 
 describe('the effect of a request', () => {
-  const row = { name: 'a', salt: 'a', visits: 'a' };
-  const noise = { ...NO_NOISE, generated: ['db.users.salt'], ignore: ['users.visits'] };
+  const row = { name: 'a', salt: 'a' };
+  const noise = { ...NO_NOISE, generated: ['db.users.salt'] };
 
   it.each([
     ['name', ['db.users'], []],
     ['salt', ['db.users'], ['db.users.salt']],
-    ['visits', [], ['db.users.visits']],
   ])('that changes %s has the tables %j, and leaves out %j', (column, tables, leftOut) => {
     expect(effectOf(snapshotOf(row), snapshotOf({ ...row, [column]: 'b' }), noise)).toEqual({ tables, leftOut });
   });

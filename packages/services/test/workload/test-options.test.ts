@@ -8,11 +8,10 @@ const read = (options: object) => readTestDefinition({ options: { name: 'shop', 
 const PROGRAM = 'test/fixtures/workload/store.mjs';
 
 it.each([
-  [{}, { maxClients: 3, maxSteps: 30, maxPauseMicros: undefined, serialRuns: undefined }],
+  [{}, { maxClients: 3, maxSteps: 30, maxPauseMicros: undefined, serialRuns: false }],
   [{ test: { clients: 1, steps: 1, pause: '2s' } }, { maxClients: 1, maxSteps: 1, maxPauseMicros: 2_000_000 }],
   [{ test: { env: { SET: 'yes', UNSET: undefined } } }, { env: { SET: 'yes' } }],
-  [{ serialRuns: true }, { serialRuns: { ignore: [] } }],
-  [{ serialRuns: { ignore: ['log'] } }, { serialRuns: { ignore: ['log'] } }],
+  [{ serialRuns: true }, { serialRuns: true }],
 ])('reads a workload with %j', (options, definition) => {
   expect(read({ workload, ...options })).toEqual(expect.objectContaining(definition));
 });
@@ -28,14 +27,7 @@ it.each([
     '`test.env.PORT` in defineScenario() is 80; expected a string',
     { workload, test: { env: { HOST: 'a', PORT: 80 } } },
   ],
-  [
-    '`serialRuns` in defineScenario() is ["log"]; expected true, or an object listing tables and columns',
-    { workload, serialRuns: ['log'] },
-  ],
-  [
-    '`serialRuns.ignore[1]` in defineScenario() is ""; expected a table or a column',
-    { workload, serialRuns: { ignore: ['log', ''] } },
-  ],
+  ['`serialRuns` in defineScenario() is ["log"]; expected true or false', { workload, serialRuns: ['log'] }],
   ['`setup` in defineScenario() is true; expected a function', { setup: true }],
   ['a generator would never run', { *finalCheck() {} }],
   ['would hide every error', { workload, rules: { accept: { 'step add': 'known' } } }],

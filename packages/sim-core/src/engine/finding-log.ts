@@ -3,7 +3,7 @@ import type { Fingerprint } from '../fingerprint/fingerprint.ts';
 import type { NodeId } from '../values/ids.ts';
 import type { Micros } from '../values/time.ts';
 import {
-  coversTitle,
+  findAcceptEntry,
   rankOf,
   severityOf,
   titleOf,
@@ -215,15 +215,6 @@ export class FindingLog {
 
   /** Returns the `accept` entry that matches a finding's title, or the title itself if none does. */
   #entryFor(title: string): string {
-    const entries = Object.keys(this.#options.accept ?? {});
-    if (entries.includes(title)) return title;
-    // An entry may contain a word that is only masked on this machine.
-    const isMaskedAs = (entry: string): boolean =>
-      title.includes('*') && withSingleStars(this.#secrets.mask(entry)) === withSingleStars(title);
-    return entries.find((entry) => coversTitle(entry, title) || isMaskedAs(entry)) ?? title;
+    return findAcceptEntry(this.#options, title, this.#secrets.mask) ?? title;
   }
-}
-
-function withSingleStars(title: string): string {
-  return title.replaceAll(/\*+/g, '*');
 }

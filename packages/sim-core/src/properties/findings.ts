@@ -95,6 +95,20 @@ export function coversTitle(entry: string, title: string): boolean {
   return new RegExp(`^${pattern}$`).test(title);
 }
 
+/** Returns the `accept` entry that matches a title, if any. Pass `mask` if the title's credentials are masked. */
+export function findAcceptEntry(
+  { accept = {} }: FindingPolicy,
+  title: string,
+  mask = (text: string): string => text,
+): string | undefined {
+  if (Object.hasOwn(accept, title)) return title;
+  const withSingleStars = (text: string): string => text.replaceAll(/\*+/g, '*');
+  // An entry may contain a word that is only masked on this machine.
+  const isMaskedAs = (entry: string): boolean =>
+    title.includes('*') && withSingleStars(mask(entry)) === withSingleStars(title);
+  return Object.keys(accept).find((entry) => coversTitle(entry, title) || isMaskedAs(entry));
+}
+
 /** Whether two titles match, treating redacted text (`***`) as a wildcard. Redaction depends on the local `.env`. */
 export function mayBeSameTitle(left: string, right: string): boolean {
   const covers = (masked: string, title: string): boolean =>

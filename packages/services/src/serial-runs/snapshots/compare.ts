@@ -1,17 +1,7 @@
 /** Compares snapshots as multisets of rows, allowing for different generated values and slightly different times. */
 import { createHash } from 'node:crypto';
 import { groupBy } from '@barksim/checkers/internal';
-import {
-  fieldsOf,
-  isRecord,
-  listFields,
-  listRows,
-  listTables,
-  mapFields,
-  patternOfIgnore,
-  unorderedText,
-  type TableRow,
-} from './fields.ts';
+import { fieldsOf, isRecord, listFields, listRows, mapFields, unorderedText, type TableRow } from './fields.ts';
 import type { Cell, Row, Snapshot } from './snapshot.ts';
 import { mergeCloseTimes, millisOf, type Span } from './times.ts';
 
@@ -26,11 +16,9 @@ export interface Variation {
 export interface Noise extends Variation {
   /** The run's time span. Timestamps that differ by less than its length count as equal. */
   readonly span: Span;
-  /** The nodes, tables and fields to ignore. `*` is a wildcard. */
-  readonly ignore: readonly string[];
 }
 
-export const NO_NOISE: Noise = { generated: [], times: [], span: { fromMillis: 0, untilMillis: 0 }, ignore: [] };
+export const NO_NOISE: Noise = { generated: [], times: [], span: { fromMillis: 0, untilMillis: 0 } };
 
 export interface ChangedField {
   /** The field name, without the table prefix. */
@@ -91,23 +79,24 @@ function valuesByField(snapshot: Snapshot): Map<string, string> {
 }
 
 /** Returns the tables that differ between two moments of one run. */
-export function changedTables(before: Snapshot, after: Snapshot, ignore: readonly string[] = []): string[] {
-  return [...compareSnapshots(after, before, { ...NO_NOISE, ignore }).tables];
+export function changedTables(before: Snapshot, after: Snapshot): string[] {
+  return [...compareSnapshots(after, before, NO_NOISE).tables];
 }
 
-/** Returns the `ignore` entries that match nothing. Note that the columns of an empty table are unknown. */
-export function unusedIgnores(snapshots: readonly Snapshot[], ignore: readonly string[]): string[] {
-  const fields = snapshots.flatMap(fieldsOf).map(({ field }) => field);
-  const names = [...snapshots.flatMap(listTables).map(([table]) => table), ...new Set(fields)];
-  return ignore.filter((entry) => !names.some((name) => patternOfIgnore(entry).test(name)));
-}
-
-/** Compares two snapshots. For a generated value, all that matters is whether it's null and which rows share it. */
-export function compareSnapshots(seen: Snapshot, expected: Snapshot, noise: Noise): Difference {
+/**
+ * Compares two snapshots, except for the tables and fields in `without`. For a generated value, all that matters is
+ * whether it's null and which rows share it.
+ */
+export function compareSnapshots(
+  seen: Snapshot,
+  expected: Snapshot,
+  noise: Noise,
+  without: readonly string[] = [],
+): Difference {
   const generated = new Set(noise.generated);
   const quiet = new Set([...generated, ...noise.times]);
-  const seenRows = listRows(seen, noise.ignore);
-  const expectedRows = listRows(expected, noise.ignore);
+  const seenRows = listRows(seen, without);
+  const expectedRows = listRows(expected, without);
   const mergeTime = mergeCloseTimes([...seenRows, ...expectedRows], noise.times, noise.span);
   const name = (all: readonly TableRow[], names = new Map<string, string>()): NamedRow[] =>
     nameRows(all, (cell, field) => {

@@ -1,6 +1,6 @@
 /** Formats the difference between two snapshots for a report. */
 import { isSecretName, maskText } from '@barksim/wire';
-import { compareSnapshots, type Difference, type Noise, type RowDifference } from './compare.ts';
+import { compareSnapshots, type Noise, type RowDifference } from './compare.ts';
 import { FINAL_READS, type Cell, type Snapshot } from './snapshot.ts';
 
 const MAX_LINES = 8;
@@ -9,7 +9,7 @@ const MAX_VALUE_LENGTH = 80;
 const MASKED = '***';
 
 /** Returns one clause per differing row, such as `balance is 7 instead of 10 in db.accounts (id 1)`. */
-export function describeDifference({ rows }: Difference): string[] {
+export function describeDifference(rows: readonly RowDifference[]): string[] {
   return listSome(rows, (each) => {
     const { kind, fields } = each;
     const row = describeRow(each);
@@ -33,22 +33,6 @@ export function describePartialWrite(
     made: listSome(compareSnapshots(seen, before, noise).rows, describeChange),
     missing: listSome(compareSnapshots(complete, seen, noise).rows, describeChange),
   };
-}
-
-/** Returns the fields that differ, or the whole table if it has an extra or a missing row. */
-export function namesOf({ rows }: Difference): string[] {
-  const whole = new Set(rows.flatMap(({ table, fields }) => (fields.length === 0 ? table : [])));
-  const names = rows.flatMap(({ table, fields }) =>
-    whole.has(table) ? table : fields.map(({ name }) => `${table}.${name}`),
-  );
-  return [...new Set(names)].sort();
-}
-
-/** Suggests a `serialRuns` option that ignores the difference, in addition to the entries in `ignored`. */
-export function proposeIgnore(difference: Difference, ignored: readonly string[] = []): string {
-  const names = namesOf(difference).map((name) => name.slice(name.indexOf('.') + 1));
-  const entries = new Set([...ignored, ...names.sort()]);
-  return `serialRuns: { ignore: [${[...entries].map(quote).join(', ')}] }`;
 }
 
 function describeChange(change: RowDifference): string {

@@ -21,20 +21,12 @@ export function listTables({ nodes }: Snapshot): [table: string, rows: readonly 
   );
 }
 
-/** Returns all rows, without the ignored tables and fields. */
-export function listRows(snapshot: Snapshot, ignore: readonly string[] = []): TableRow[] {
-  const patterns = ignore.map(patternOfIgnore);
-  const counts = (name: string): boolean => !patterns.some((pattern) => pattern.test(name));
-  const keep = (cell: Cell, field: string): Cell | undefined => (counts(field) ? cell : undefined);
+/** Returns all rows, without the tables and fields that are named in `without`. */
+export function listRows(snapshot: Snapshot, without: readonly string[] = []): TableRow[] {
+  const keep = (cell: Cell, field: string): Cell | undefined => (without.includes(field) ? undefined : cell);
   return listTables(snapshot)
-    .filter(([table]) => counts(table))
+    .filter(([table]) => !without.includes(table))
     .flatMap(([table, rows]) => rows.map((row) => ({ table, row: mapFields({ table, row }, keep) })));
-}
-
-/** Converts an `ignore` entry to a pattern. The node name is optional, so `users.id` matches `db.users.id`. */
-export function patternOfIgnore(entry: string): RegExp {
-  const parts = entry.split('*').map((part) => part.replaceAll(/[^\w ]/g, String.raw`\$&`));
-  return new RegExp(`^(?:[^.]+\\.)?${parts.join('.*')}(?:\\.|$)`);
 }
 
 /** Maps every object and value in a row, outermost first. Returning undefined removes the field. */

@@ -10,9 +10,9 @@ export interface Footprint {
   readonly cells: readonly string[];
 }
 
-export function footprintOf(before: Snapshot, after: Snapshot, ignore: readonly string[]): Footprint {
-  const earlier = listRows(before, ignore);
-  const later = listRows(after, ignore);
+export function footprintOf(before: Snapshot, after: Snapshot, restless: readonly string[]): Footprint {
+  const earlier = listRows(before, restless);
+  const later = listRows(after, restless);
   const removed = without(earlier, later, JSON.stringify);
   const added = without(later, earlier, JSON.stringify);
   const written = [...removed, ...added];
