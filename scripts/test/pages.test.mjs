@@ -25,7 +25,7 @@ const read = (file) => fs.readFileSync(path.join(WORKSPACE_ROOT, file), 'utf8');
 const withoutCode = (page) => page.replaceAll(/^```.*?^```$/gms, '');
 
 /**
- * Returns the anchors of a page's headings, as GitHub names them.
+ * Returns the anchors of a page's headings, as GitHub names them. It numbers repeated ones.
  *
  * @type {(page: string) => string[]}
  */
@@ -35,7 +35,10 @@ const anchorsOf = (page) =>
       .toLowerCase()
       .replaceAll(/[^\p{L}\p{N} _-]/gu, '')
       .replaceAll(' ', '-'),
-  );
+  ).map((anchor, position, all) => {
+    const repeats = all.slice(0, position).filter((other) => other === anchor).length;
+    return repeats === 0 ? anchor : `${anchor}-${repeats}`;
+  });
 
 /**
  * Returns the links of a page that lead into this repository, relative to its root.
