@@ -6,17 +6,26 @@ import { at } from '../watch/places.ts';
 import { IDLE } from '../watch/resources.ts';
 import type { WatchedProcess } from '../watch/watched-process.ts';
 import { adviseOnLoop, LONG_WAIT_MICROS } from './endless-retries.ts';
-import { aboutCall, adviseTimeout, CALLS_END, describeCall, findWaitingCalls, subjectOfWait } from './stuck-calls.ts';
+import {
+  aboutCall,
+  adviseTimeout,
+  CALLS_END,
+  describeCall,
+  findWaitingCalls,
+  isDead,
+  subjectOfWait,
+} from './stuck-calls.ts';
 import type { ProcessSuspicion, Surroundings } from './suspicion.ts';
 
 export function adviseLongLived({ route }: IncomingRequest): string {
   return `If it is a stream or a long poll, add longLived: ['${route}'] to its nodeProcess()`;
 }
 
-/** Call this when a response begins. Warns if it is late. */
+/** Call this when a response begins. Warns if it is late, unless it follows a stuck call that has been reported. */
 export function checkWait(watched: WatchedProcess, request: IncomingRequest): void {
   const waitedMicros = watched.clock.eventMicros - request.receivedMicros;
   if (waitedMicros < LONG_WAIT_MICROS || request.isLongLived) return;
+  if (watched.clock.eventMicros - watched.callHistory.givenUpMicros < LONG_WAIT_MICROS) return;
   const advice = adviseOnLoop(watched, request) ?? 'Give outgoing calls a timeout: fetch waits 300 s by default';
   watched.report({
     rule: 'process/answers',
@@ -37,7 +46,7 @@ export function findUnanswered(watched: WatchedProcess, surroundings: Surroundin
     if (request.isLongLived || request.served.awaitsBody?.() === true || waitedMicros < IDLE) return [];
     if (request.status !== undefined)
       return isAwaited(request, surroundings) ? (findMissingEnd(request, waitedMicros) ?? []) : [];
-    if (isAwaited(request, surroundings)) return describeSilence(request, waitedMicros, watched);
+    if (isAwaited(request, surroundings)) return describeSilence(request, waitedMicros, watched, surroundings);
     return findHang(request, watched, surroundings) ?? [];
   });
 }
@@ -55,18 +64,24 @@ function isAwaited({ broken, writtenMicros }: IncomingRequest, { faultsEndMicros
 function findHang(
   request: IncomingRequest,
   watched: WatchedProcess,
-  { faultsEndMicros }: Surroundings,
+  surroundings: Surroundings,
 ): ProcessSuspicion | undefined {
   const { broken, route, receivedMicros } = request;
   const { lastAnswerMicros, lastEndedMicros } = watched.requests;
-  if (!broken!.isByClient || receivedMicros <= Math.max(faultsEndMicros, lastAnswerMicros)) return undefined;
-  const silence = describeSilence(request, watched.clock.eventMicros - receivedMicros, watched);
+  if (!broken!.isByClient || receivedMicros <= Math.max(surroundings.faultsEndMicros, lastAnswerMicros))
+    return undefined;
+  const silence = describeSilence(request, watched.clock.eventMicros - receivedMicros, watched, surroundings);
   if (lastEndedMicros - receivedMicros >= LONG_WAIT_MICROS) return silence;
   const seen = `${silence.seen}. The client disconnected, so the process may have dropped the request on purpose`;
   return { ...silence, subject: `may have stopped answering ${route}`, seen, isWarning: true };
 }
 
-function describeSilence(request: IncomingRequest, waitedMicros: Micros, watched: WatchedProcess): ProcessSuspicion {
+function describeSilence(
+  request: IncomingRequest,
+  waitedMicros: Micros,
+  watched: WatchedProcess,
+  surroundings: Surroundings,
+): ProcessSuspicion {
   const { name, route, place, receivedMicros } = request;
   const loop = adviseOnLoop(watched, request);
   // In a retry loop, the current attempt isn't the cause, so only consider calls that have waited a long time.
@@ -74,8 +89,10 @@ function describeSilence(request: IncomingRequest, waitedMicros: Micros, watched
     ({ call }) => loop === undefined || watched.clock.eventMicros - call.startedAtMicros >= waitedMicros / 2,
   );
   const later = calls.filter(({ call }) => call.startedAtMicros >= receivedMicros);
+  const own = calls.find((each) => request.calls.has(each.call) && isDead(each, surroundings));
   const kinds = [...new Set(later.map(({ call }) => call.kind))];
   const waiting =
+    own ??
     later[0] ??
     // Replies come in order, so a command also waits for earlier commands on its connection.
     calls.find(({ call, socket }) => call.protocol.replies === 'each' && socket.usedMicros >= receivedMicros);
@@ -88,7 +105,7 @@ function describeSilence(request: IncomingRequest, waitedMicros: Micros, watched
   }
   const seen = `has not answered ${name} for ${formatMicros(waitedMicros)}${at(place)}. ${reason}`;
   const about = [...aboutRequest(name), ...(waiting === undefined ? [] : aboutCall(waiting))];
-  const cause = waiting && { rule: CALLS_END.rule, subject: subjectOfWait(waiting) };
+  const cause = waiting && { rule: CALLS_END.rule, subject: subjectOfWait(waiting), isTraced: waiting === own };
   return { subject: `does not answer ${route}`, seen, about, cause, sinceMicros: receivedMicros };
 }
 

@@ -45,13 +45,15 @@ export function adviseTimeout({ call: { protocol } }: WaitingCall): string {
   return protocol.timeoutAdvice ?? 'Give the call a timeout that closes the connection, and then reconnect';
 }
 
+export function isDead({ socket: { connection } }: WaitingCall, { isLost }: Surroundings): boolean {
+  return isLost(connection!) || connection!.middlebox?.isSilent === true;
+}
+
 /** Finds calls waiting on dead connections. Live connections are skipped, since a server may delay on purpose. */
-export function findStuckCalls(watched: WatchedProcess, { isLost }: Surroundings): ProcessSuspicion[] {
+export function findStuckCalls(watched: WatchedProcess, surroundings: Surroundings): ProcessSuspicion[] {
   return findWaitingCalls(watched).flatMap((waiting) => {
-    const connection = waiting.socket.connection!;
-    const isDead = isLost(connection) || connection.middlebox?.isSilent === true;
     const sinceMicros = sinceOf(waiting);
-    if (!isDead || watched.clock.eventMicros - sinceMicros < IDLE) return [];
+    if (!isDead(waiting, surroundings) || watched.clock.eventMicros - sinceMicros < IDLE) return [];
     const found = describeWait(
       watched,
       waiting,
@@ -65,7 +67,9 @@ export function findStuckCalls(watched: WatchedProcess, { isLost }: Surroundings
 export function reportGivenUp(watched: WatchedProcess, socket: Resource): void {
   const call = findWaitingCall(socket);
   const found = call && describeWait(watched, { call, socket }, 'The wait only ended because TCP timed out');
-  if (found !== undefined) watched.report({ ...CALLS_END, ...found, seen: `${watched.hostName} ${found.seen}` });
+  if (found === undefined || !watched.options.isOn(CALLS_END.rule)) return;
+  watched.callHistory.givenUpMicros = watched.clock.eventMicros;
+  watched.report({ ...CALLS_END, ...found, seen: `${watched.hostName} ${found.seen}` });
 }
 
 /** Returns when a call began waiting: when it was sent, or when the latest part of its reply arrived. */

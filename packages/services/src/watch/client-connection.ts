@@ -37,6 +37,7 @@ export class ClientConnection {
     this.#record = record;
     this.#watched = watched;
     callHistory.notePeer(server, peer, true);
+    record.request = watched.resources.activeConnection?.request;
     rules.onAttempt(record);
   }
 
@@ -51,6 +52,9 @@ export class ClientConnection {
     const readings = this.#reader.fromClient(bytes);
     this.#noteSecrets(readings);
     const calls = readings.flatMap((reading) => this.calls.onSent(reading));
+    this.#record.request = watched.resources.activeConnection?.request;
+    const newest = this.calls.open.at(-1);
+    if (calls.length > 0 && newest !== undefined) this.#record.request?.calls.add(newest);
     this.tracer?.onSent(readings, bytes.length);
     if (watched.onRequest !== undefined)
       for (const event of readings.flatMap(({ events }) => events))

@@ -3,6 +3,7 @@ import { currentStack, locateCaller, type ResponseListener, type ServedRequest }
 import { ContractError, type Micros } from '@barksim/sim-core';
 import { httpKind } from '@barksim/wire';
 import { BodyOutline } from './body-outline.ts';
+import type { OpenCall } from './outgoing-calls.ts';
 import type { Resource } from './resources.ts';
 import type { ErrorsInARow, ProfilingProbe } from './service-status.ts';
 import type { WatchedProcess } from './watched-process.ts';
@@ -27,6 +28,8 @@ export class IncomingRequest {
   /** The response's `Content-Length` header. */
   length: number | undefined = undefined;
   readonly body = new BodyOutline();
+  /** The calls that the process made right after this request arrived, or right after a reply to one of these calls. */
+  readonly calls = new WeakSet<OpenCall>();
   /** When the process last wrote to the response. */
   writtenMicros: Micros;
   /** Set if the connection or stream closed before the response was complete. */
@@ -44,6 +47,7 @@ export class IncomingRequest {
     this.route = httpKind('', served.name);
     this.receivedMicros = this.writtenMicros = nowMicros;
     this.connection = connection;
+    if (connection !== undefined) connection.request = this;
     this.isLongLived = isLongLived;
   }
 }

@@ -9,6 +9,7 @@ import {
 } from '@barksim/processes';
 import { SECOND, type Micros, type Shortcuts, type SourcePlace } from '@barksim/sim-core';
 import { isUpgradeResponse } from '@barksim/wire';
+import type { IncomingRequest } from './incoming-requests.ts';
 import type { OutgoingCalls } from './outgoing-calls.ts';
 import type { WatchedProcess } from './watched-process.ts';
 
@@ -87,6 +88,8 @@ export interface Resource {
   connection?: TcpConnection;
   /** The calls made on this socket. Only set for outgoing connections. */
   calls?: OutgoingCalls;
+  /** The incoming request that this socket last carried, or that led to its last call. */
+  request?: IncomingRequest | undefined;
   /** When data received on this connection last caused the process to finish a successful HTTP response. */
   answeredMicros?: Micros;
   backlog?: Backlog | undefined;

@@ -32,6 +32,21 @@ describe('process/answers', () => {
     expect(subjectsOf(shop.findings)).toEqual(subjects);
   });
 
+  it.each([
+    [1, []],
+    [60, ['warning: shop answers GET /a late']],
+  ])('a response %i s after TCP gives up on a call adds %j to that finding', (seconds, subjects) => {
+    const shop = new ScriptedProcess();
+    const { answer } = shop.at(5).receive('GET /a');
+    const db = shop.connect('db');
+    db.send(REDIS_COMMAND);
+    shop.at(930);
+    db.client.noteGivenUp();
+    shop.at(930 + seconds);
+    answer(500);
+    expect(subjectsOf(shop.findings)).toEqual(['shop waits forever for its redis server', ...subjects]);
+  });
+
   it('suspects a request after a second of silence, unless it is long-lived', () => {
     const shop = new ScriptedProcess();
     shop.at(5).receive('GET /a');

@@ -32,9 +32,22 @@ describe('a request that waits for a lost call', () => {
     expect(await titlesOf(programsWith(command), { faults })).toEqual([STUCK]);
   });
 
-  it('still fails the run if the call is accepted, because it might be waiting for something else', async () => {
-    expect(await titlesOf(programsWith('GET'), { faults, accept: { [STUCK]: 'known' } })).toEqual([
-      'process/answers: app does not answer GET /',
-    ]);
+  const accepting = { faults, accept: { [STUCK]: 'known' } };
+
+  it('is accepted along with the call', async () => {
+    expect(await reportOf(programsWith('GET'), accepting)).toMatchObject({
+      violations: [],
+      remarks: [{ title: STUCK }],
+    });
+  });
+
+  it('does not hide a request that is unanswered for another reason', async () => {
+    const { redis, app, client } = programsWith('GET');
+    const programs = {
+      redis,
+      app: app.replace('serve(() =>', `serve(({ url }) => url === '/forgotten' ||`),
+      client: `http.get('http://app/forgotten', { agent: false }); ${client}`,
+    };
+    expect(await titlesOf(programs, accepting)).toEqual(['process/answers: app does not answer GET /forgotten']);
   });
 });

@@ -200,12 +200,13 @@ export class Overtime {
     return open.map(({ dueMicros }) => Math.min(dueMicros, nowMicros + pauseAfter(nowMicros - endRules.atMicros)));
   }
 
-  /** Whether this problem is a symptom of another finding that fails the run. If so, only that one is reported. */
+  /** Whether this problem is a symptom of another finding. If so, only that one is reported. */
   #isExplained({ cause }: Suspicion): boolean {
     if (cause === undefined) return false;
     const { findings } = this.#world.results;
     const title = findings.titleOf(cause);
     const open = this.#suspected.get(title);
+    if (cause.isTraced && (open !== undefined || findings.has(title))) return true;
     return open === undefined ? findings.hasFailed(title) : findings.wouldFail(open.suspicion);
   }
 

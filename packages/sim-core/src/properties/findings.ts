@@ -51,8 +51,11 @@ export interface Suspicion extends RuleFinding {
   readonly node: NodeId;
   /** The virtual time at which the problem is reported, if it hasn't cleared by then. */
   readonly dueMicros: Micros;
-  /** Another rule's finding that would explain this one. If that finding fails the run, this one is omitted. */
-  readonly cause?: Pick<RuleFinding, 'rule' | 'subject'> | undefined;
+  /**
+   * Another rule's finding that would explain this one. If that finding fails the run, this one is omitted. If the link
+   * is more than a guess, set `isTraced`, and accepting that finding omits this one too.
+   */
+  readonly cause?: (Pick<RuleFinding, 'rule' | 'subject'> & { readonly isTraced: boolean }) | undefined;
 }
 
 /** The built-in rules that are checked at the end of a run. */
