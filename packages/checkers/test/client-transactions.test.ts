@@ -28,6 +28,7 @@ const levelsThatForbid = (scripts: readonly Script[]): TransactionLevel[] =>
 // prettier-ignore
 it.each<[string, Script[], TransactionLevel[]]>([
   ['a late commit', [[0, 0, Infinity, 'x+1'], [0, 2, 3, 'x+2'], [1, 4, 5, 'x=2,1']], []],
+  ["a client's overlapping transactions", [[0, 0, 3, 'x+1'], [0, 1, 2, 'x=']], []],
   ['a lost write', [[0, 0, 1, 'x+1'], [1, 2, 3, 'x=']], ['strict-serializable', 'strong-snapshot-isolation']],
   [
     "a client's own lost write",
@@ -53,6 +54,16 @@ it('reports the first impossible response, and skips the transactions in between
   const verdict = check([[0, 0, 1, 'x+1'], ...between, [2, 200, 201, 'x='], [2, 202, 203, 'x=7']]);
   expect(verdict).toMatchObject({ blocked: { id: 51 }, witness: [{ id: 0 }, { id: 51 }] });
   expect(verdict).toHaveProperty('explanation', expect.stringContaining(`op51 read "x" without op0's 1`));
+});
+
+it("doesn't skip a transaction whose appends are split up", () => {
+  const verdict = check([
+    [0, 0, 9, 'x+1'],
+    [1, 0, 9, 'x+2 x+3'],
+    [2, 0, 9, 'x+4'],
+    [3, 10, 11, 'x=2,4,1,3'],
+  ]);
+  expect(verdict).toHaveProperty('explanation', expect.stringContaining("op1's 2 before"));
 });
 
 it.each([[[]], [[['r', 'y', []]]], [[['r', 'x', 7]]], [null]])('rejects the reply %j to a read of x', (result) => {

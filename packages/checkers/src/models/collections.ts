@@ -9,7 +9,7 @@ import { IMPOSSIBLE, type Specification } from './specification.ts';
 type Elements = readonly string[];
 
 /**
- * Models a set with the operations `add`, `remove`, `contains` and `read`, which returns all elements. `add` and
+ * Models a set with the operations `add`, `remove`, `contains` and `read`, which returns each element once. `add` and
  * `remove` can optionally return whether they changed the set.
  *
  * @example
@@ -39,12 +39,8 @@ export function setModel(): Specification<Elements> {
     },
     validate: (operation) => {
       const { f, result } = operation;
-      if (f !== 'read' || isPending(operation) || result instanceof Set) return;
-      if (!Array.isArray(result))
-        throw malformedOperation(operation, `returned ${describeValue(result)}`, 'the list of all elements');
-      const repeated = [...groupBy(result, canonicalText).values()].find((copies) => copies.length > 1);
-      if (repeated !== undefined)
-        throw malformedOperation(operation, `returned ${describeValue(repeated[0])} twice`, 'each element once');
+      if (f !== 'read' || isPending(operation) || Array.isArray(result) || result instanceof Set) return;
+      throw malformedOperation(operation, `returned ${describeValue(result)}`, 'the list of all elements');
     },
     describeState: (state) => `{${state.join(' ')}}`,
   };
@@ -65,8 +61,8 @@ function applyToSet(state: Elements, operation: Operation): Elements | typeof IM
       return isPending(operation) || result === isIn ? state : IMPOSSIBLE;
     default: {
       if (isPending(operation)) return state;
-      const seen = [...new Set([...(result as Iterable<unknown>)].map(canonicalText))];
-      return seen.length === state.length && seen.every((one) => state.includes(one)) ? state : IMPOSSIBLE;
+      const seen = [...(result as Iterable<unknown>)].map(canonicalText).sort();
+      return seen.length === state.length && seen.every((one, place) => one === state[place]) ? state : IMPOSSIBLE;
     }
   }
 }

@@ -33,8 +33,10 @@ const VERBS: Readonly<Record<number, string>> = {
 /** Says that `later` follows `earlier` in a list. Without `earlier`, it follows everything that a read returned. */
 export interface ListStep {
   readonly list: string;
-  readonly earlier?: string;
+  readonly earlier?: string | undefined;
   readonly later: string;
+  /** The index of `later` in the list. */
+  readonly place: number;
   /** Whether no read shows `later`, so that it can only follow the whole list. */
   readonly isUnseen: boolean;
 }
@@ -83,9 +85,13 @@ export class DependencyGraph {
 
   addSessionOrder(): void {
     const last = new Map<number | string, number>();
-    for (const [node, { session, outcome }] of this.#transactions.entries()) {
+    for (const [node, { session, outcome, invokedOrder }] of this.#transactions.entries()) {
       if (outcome === 'aborted') continue;
-      this.add(last.get(session), node, PROCESS);
+      const previous = last.get(session);
+      const endOrder = previous === undefined ? Infinity : this.#transactions[previous]!.returnedOrder;
+      // A client may have several transactions in progress. Without timestamps, we assume that it doesn't.
+      const overlaps = endOrder !== Infinity && endOrder > invokedOrder;
+      if (!overlaps) this.add(previous, node, PROCESS);
       // A transaction that timed out may commit after the session's next one.
       if (outcome === 'committed') last.set(session, node);
     }
@@ -152,10 +158,9 @@ export class DependencyGraph {
       return kind === PROCESS || isOrdered ? { from, to, kind, cause } : undefined;
     }
     if (typeof cause === 'string' || typeof next.cause === 'string') return undefined;
-    const followsList = next.kind === WRITE_WRITE && next.cause.list === cause.list;
-    return followsList
-      ? { ...one, to, cause: { ...cause, later: next.cause.later, isUnseen: next.cause.isUnseen } }
-      : undefined;
+    // A transaction may have appended to the list several times.
+    const followsList = next.kind === WRITE_WRITE && next.cause.list === cause.list && next.cause.place > cause.place;
+    return followsList ? { ...one, to, cause: { ...next.cause, earlier: cause.earlier } } : undefined;
   }
 
   /** Finds a short cycle that starts with a `first` edge and continues with `rest` edges. Both are bit masks. */

@@ -186,15 +186,20 @@ function addDependencies(history: KeyHistory, order: readonly string[]): void {
   const unseen = [...appends.keys()].filter((element) => !shown.has(element) && committed.has(nodeOf(element)));
   /** Returns the elements that may directly follow the first `length` elements. */
   const following = (length: number): string[] => (length < order.length ? [order[length]!] : unseen);
-  const stepTo = (later: string): ListStep => ({ list: label, later, isUnseen: !shown.has(later) });
+  const stepTo = (later: string, place: number): ListStep => ({
+    list: label,
+    later,
+    place,
+    isUnseen: !shown.has(later),
+  });
   for (const [place, element] of order.entries())
     for (const next of following(place + 1))
-      graph.add(nodeOf(element), nodeOf(next), WRITE_WRITE, { ...stepTo(next), earlier: element });
+      graph.add(nodeOf(element), nodeOf(next), WRITE_WRITE, { ...stepTo(next, place + 1), earlier: element });
   for (const { by, elements } of reads.filter(({ isFirst }) => isFirst)) {
     // Leave out the trailing elements that the reader appended itself.
     const seen = elements.slice(0, elements.findLastIndex((element) => nodeOf(element) !== by) + 1);
     graph.add(nodeOf(seen.at(-1)), by, WRITE_READ, `${label}: ${seen.at(-1)}`);
     if (!isPrefix(seen, order)) continue;
-    for (const next of following(seen.length)) graph.add(by, nodeOf(next), READ_WRITE, stepTo(next));
+    for (const next of following(seen.length)) graph.add(by, nodeOf(next), READ_WRITE, stepTo(next, seen.length));
   }
 }
