@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { afterAll, describe, expect, it } from 'vitest';
 import { THIS_CHECKOUT } from '../src/project-copy.ts';
 import { search } from '../src/protocol-zoo/campaigns.ts';
 import { GO, plant, PROTOCOLS, readBugs, sourceOf, type Protocol, type Variant } from '../src/protocol-zoo/catalog.ts';
@@ -12,10 +12,17 @@ const bugs = readBugs();
 const hasGo = process.platform === 'linux' && spawnSync(GO, ['version']).status === 0;
 const isInGo = ({ source }: Protocol): boolean => source.endsWith('.go');
 
+/** One project for each source text, so that the correct Go program is only built once. */
+const projects = new Map<string, string>();
+afterAll(() => projects.forEach((folder) => fs.rmSync(folder, { recursive: true })));
+
 function run(variant: Variant, scenario: string) {
-  const cwd = fs.mkdtempSync(path.join(os.tmpdir(), 'protocol-zoo-'));
-  onTestFinished(() => fs.rmSync(cwd, { recursive: true }));
-  plant(variant, cwd);
+  const source = sourceOf(variant);
+  if (!projects.has(source)) {
+    projects.set(source, fs.mkdtempSync(path.join(os.tmpdir(), 'protocol-zoo-')));
+    plant(variant, projects.get(source)!);
+  }
+  const cwd = projects.get(source)!;
   return spawnSync(process.execPath, [BARKSIM, 'run', scenario, '--seed=2'], { cwd, encoding: 'utf8' });
 }
 
