@@ -135,11 +135,9 @@ function judgeRace(outcome: Outcome, comparisons: readonly Comparison[], trial: 
   const seen = `This happens if ${trial.how} (${statuses}). ${data} is correct.`;
   if (hasError(outcome) && !trial.serial.some(hasError))
     return { subject: `${name}: one fails`, seen, isWarning: true };
-  // No serial run has this data, so different replies are a symptom of the accepted difference.
-  if (closest.accepted.length > 0) return undefined;
-  const alike = comparisons.filter(
-    (each) => isSame(each) && each.accepted.length === 0 && countAccepted(each.serial) >= countAccepted(outcome),
-  );
+  const alike = comparisons
+    .filter((each) => isSame(each) && each.accepted.length === closest.accepted.length)
+    .filter(({ serial }) => countAccepted(serial) >= countAccepted(outcome));
   if (alike.length === 0) return { subject: `${name}: more succeed than in a serial run`, seen, isWarning: true };
   const bodies = alike.map(({ serial }) => describeBodies(outcome, serial, trial));
   if (bodies.some((lines) => lines.length === 0)) return undefined;

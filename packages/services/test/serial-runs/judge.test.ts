@@ -124,13 +124,14 @@ describe('an accepted difference', () => {
     expect(subjectsOf(findings)).toEqual([`${RACE} (db.items.views)`]);
   });
 
-  it('covers the replies that differ because of it, but not a request that fails', () => {
-    const accepting = options(`${RACE} (db.items.views)`);
-    const serial = [{ ...withTables({}), bodies: data(2) }];
-    expect(findingsOf('race', { ...withTables(lostView), bodies: data(1) }, { ...accepting, serial })).toEqual([]);
-    expect(subjectsOf(findingsOf('race', withTables(lostView, [200, 500]), accepting))).toEqual([
-      `warning: ${RACE}: one fails`,
-    ]);
+  it.each([
+    ['a reply differs', [200, 200], { ...withTables({}), bodies: data(2) }],
+    ['more succeed than in a serial run', [200, 200], withTables({}, [200, 409])],
+    ['one fails', [200, 500], withTables({})],
+  ])('does not hide the warning that %s', (warning, statuses, serial) => {
+    const outcome = { ...withTables(lostView, statuses), bodies: data(1) };
+    const findings = findingsOf('race', outcome, { ...options(`${RACE} (db.items.views)`), serial: [serial] });
+    expect(subjectsOf(findings)).toEqual([`warning: ${RACE}: ${warning}`]);
   });
 });
 
