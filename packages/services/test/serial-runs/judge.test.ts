@@ -105,6 +105,9 @@ describe('an accepted difference', () => {
     ['db.items.views', { items: [{ ...item, views: 1 }] }, 'missing row in db.items'],
     ['db.items.views', { ...lostView, orders: [{ item: 'item-2' }] }, 'db.items.id'],
     ['extra row in db.orders', { orders: [order, order] }, undefined],
+    ['db.orders.item', { orders: [{ item: 'item-2' }] }, undefined],
+    ['extra row in db.items', { items: [{ ...item, id: 'item-0' }, item, other] }, undefined],
+    ['extra row in db.items', { items: [item, other, { id: 'item-3' }], orders: [{ item: 'item-2' }] }, 'db.items.id'],
     ['extra row in db.items', { items: [{ ...item, stock: 9 }, other, other] }, 'db.items.stock'],
   ])('in %s, with the tables %j, leaves the difference %s', (part, tables, wrong) => {
     for (const subject of [`${RACE} (${part})`, `any request (${part})`]) {

@@ -93,10 +93,19 @@ export function compareSnapshots(
   noise: Noise,
   without: readonly string[] = [],
 ): Difference {
+  const rows = compareRows(listRows(seen, without), listRows(expected, without), noise);
+  return { tables: [...new Set(rows.map(({ table }) => table))].sort(), rows };
+}
+
+/** Returns the rows that differ. Links are only compared if all other differences are rows that `isAccepted` allows. */
+export function compareRows(
+  seenRows: readonly TableRow[],
+  expectedRows: readonly TableRow[],
+  noise: Noise,
+  isAccepted: (row: RowDifference) => boolean = () => false,
+): RowDifference[] {
   const generated = new Set(noise.generated);
   const quiet = new Set([...generated, ...noise.times]);
-  const seenRows = listRows(seen, without);
-  const expectedRows = listRows(expected, without);
   const mergeTime = mergeCloseTimes([...seenRows, ...expectedRows], noise.times, noise.span);
   const name = (all: readonly TableRow[], names = new Map<string, string>()): NamedRow[] =>
     nameRows(all, (cell, field) => {
@@ -106,7 +115,13 @@ export function compareSnapshots(
   const refine = (named: NamedRow[]): NamedRow[] => name(named, nameReferences(named, generated));
   let left = name(seenRows);
   let right = name(expectedRows);
-  let rows = findDifferences(left, right, quiet);
+  const unmatched = findDifferences(left, right, quiet);
+  if (!unmatched.every((row) => row.kind !== 'changed' && isAccepted(row))) return unmatched;
+  // If rows differ only in their ids, any of them could be the extra one, so all of them are left out on both sides.
+  const texts = new Set([...subtract(left, right), ...subtract(right, left)].map(({ text }) => text));
+  left = left.filter(({ text }) => !texts.has(text));
+  right = right.filter(({ text }) => !texts.has(text));
+  let rows: RowDifference[] = [];
   for (let round = 0; round < NAMING_ROUNDS && rows.length === 0; round += 1) {
     left = refine(left);
     right = refine(right);
@@ -114,7 +129,7 @@ export function compareSnapshots(
       each.kind === 'missing' ? [] : { ...each, kind: 'reference' },
     );
   }
-  return { tables: [...new Set(rows.map(({ table }) => table))].sort(), rows };
+  return [...unmatched, ...rows];
 }
 
 function nameRows(rows: readonly TableRow[], nameOf: (cell: Cell, field: string) => Cell): NamedRow[] {

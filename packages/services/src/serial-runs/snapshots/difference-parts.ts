@@ -1,5 +1,6 @@
 /** Splits a difference between snapshots into the parts that a scenario can accept one by one. */
-import { compareSnapshots, type Noise, type RowDifference } from './compare.ts';
+import { compareRows, type Noise, type RowDifference } from './compare.ts';
+import { listRows } from './fields.ts';
 import type { Snapshot } from './snapshot.ts';
 
 export interface Part {
@@ -14,7 +15,7 @@ export interface Part {
 export function partsOf(row: RowDifference): Part[] {
   const { kind, table, fields } = row;
   if (fields.length === 0)
-    return [{ name: `${kind === 'reference' ? 'mislinked' : kind} row in ${table}`, table, data: table, row }];
+    return [{ name: kind === 'reference' ? table : `${kind} row in ${table}`, table, data: table, row }];
   return fields.map((field) => {
     const data = `${table}.${field.name}`;
     return { name: data, table, data, row };
@@ -22,8 +23,8 @@ export function partsOf(row: RowDifference): Part[] {
 }
 
 /**
- * Compares two snapshots, and sorts the parts of the difference into `accepted` and `wrong`. An accepted part can hide
- * a wrong link or pair up the wrong rows, so the comparison is repeated without its data.
+ * Compares two snapshots, and sorts the parts of the difference into `accepted` and `wrong`. An accepted field can
+ * hide a wrong link or pair up the wrong rows, so the comparison is repeated without it.
  */
 export function compareParts(
   seen: Snapshot,
@@ -31,15 +32,16 @@ export function compareParts(
   noise: Noise,
   isAccepted: (part: Part) => boolean,
 ): Record<'accepted' | 'wrong', Part[]> {
-  const accepted: Part[] = [];
-  const without: string[] = [];
+  const fields: Part[] = [];
+  const isRowAccepted = (row: RowDifference): boolean => partsOf(row).every(isAccepted);
   for (;;) {
-    const wrong: Part[] = [];
-    for (const part of compareSnapshots(seen, expected, noise, without).rows.flatMap(partsOf))
-      (isAccepted(part) ? accepted : wrong).push(part);
-    const kept = new Set([...without, ...wrong.map(({ table }) => table)]);
-    const more = new Set(accepted.map(({ data }) => data).filter((data) => !kept.has(data)));
-    if (more.size === 0) return { accepted, wrong };
-    without.push(...more);
+    const without = [...new Set(fields.map(({ data }) => data))];
+    const rows = compareRows(listRows(seen, without), listRows(expected, without), noise, isRowAccepted);
+    const parts = rows.flatMap(partsOf);
+    const accepted = parts.filter(isAccepted);
+    const more = accepted.filter(({ data, table }) => data !== table && !without.includes(data));
+    if (more.length === 0)
+      return { accepted: [...fields, ...accepted], wrong: parts.filter((part) => !isAccepted(part)) };
+    fields.push(...more);
   }
 }
