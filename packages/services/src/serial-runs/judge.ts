@@ -29,6 +29,8 @@ interface Trial extends Expectation {
   readonly name: string;
   readonly route: string;
   readonly isAccepted: (part: Part) => boolean;
+  /** Collects the accepted parts that the verdict relies on. */
+  readonly accepted: Part[];
 }
 
 export interface Judgment {
@@ -61,8 +63,12 @@ export function isRefusal({ status }: Reply): boolean {
  * consistent with the outcome's replies. The closest match comes first.
  */
 function compareWithSerial({ replies, state }: Outcome, trial: Trial): Comparison[] {
-  return ordersFor(replies)
-    .flatMap((order) => findOrder(trial.serial, order) ?? [])
+  const runs = ordersFor(replies).flatMap((order) => findOrder(trial.serial, order) ?? []);
+  return compareWith(runs, state, trial);
+}
+
+function compareWith(runs: readonly Outcome[], state: Snapshot, trial: Trial): Comparison[] {
+  return runs
     .map((serial) => ({ serial, ...compareParts(state, serial.state, trial, trial.isAccepted) }))
     .sort(
       (left, right) =>
@@ -89,7 +95,7 @@ export function judge(
       .map((each) => `${each} (${part.name})`)
       .find((subject) => accepts(titleOfFinding({ rule, subject })));
   const isAccepted = (part: Part): boolean => findAccepted(part) !== undefined;
-  const trial = { ...expectation, name, route: routes[0]!, isAccepted };
+  const trial: Trial = { ...expectation, name, route: routes[0]!, isAccepted, accepted: [] };
   const comparisons = compareWithSerial(outcome, trial);
   if (comparisons.length === 0) return { finding: undefined, accepted: [], comparisons };
   const verdict = (mode === 'fault' ? judgeFault : judgeRace)(outcome, comparisons, trial);
@@ -97,7 +103,7 @@ export function judge(
   return {
     comparisons,
     finding: verdict && { rule, expected, ...verdict },
-    accepted: comparisons[0]!.accepted.map((part) => ({
+    accepted: [...comparisons[0]!.accepted, ...trial.accepted].map((part) => ({
       rule,
       expected,
       subject: findAccepted(part)!,
@@ -161,7 +167,7 @@ function judgeFault(outcome: Outcome, comparisons: readonly Comparison[], trial:
   const closest = comparisons[0]!;
   if (isSame(closest)) {
     const first = beforeRetry && { replies: replies.slice(0, 1), state: beforeRetry };
-    if (first === undefined || compareWithSerial(first, trial).some(isSame)) return undefined;
+    if (first === undefined || noteMatch(compareWithSerial(first, trial), trial)) return undefined;
     return {
       subject: `${route} is half applied until a retry`,
       seen: `${how}. The data is wrong until the client retries.`,
@@ -170,7 +176,7 @@ function judgeFault(outcome: Outcome, comparisons: readonly Comparison[], trial:
   }
   // A successful read doesn't promise any write, so a service is free to skip filling its cache.
   if (replies[0]!.isAccepted && !isWriteRoute(route)) {
-    if (serial.some((each) => isSame(compareParts(state, each.state, trial, trial.isAccepted)))) return undefined;
+    if (noteMatch(compareWith(serial, state, trial), trial)) return undefined;
     const seen = `${how}. In the end, ${describeDifference(rowsOf(closest.wrong)).join('; ')}.`;
     return { subject: `${route} is answered after a fault, but half applied`, seen, isWarning: true };
   }
@@ -190,6 +196,13 @@ function judgeFault(outcome: Outcome, comparisons: readonly Comparison[], trial:
     ...describeDifference(rowsOf(closest.wrong)).map((line) => `in the end, ${line}`),
   ];
   return violationOf(trial.name, lines, closest.wrong);
+}
+
+/** Whether any comparison matches. If so, records the accepted parts of the closest one. */
+function noteMatch(comparisons: readonly Comparison[], trial: Trial): boolean {
+  const match = comparisons.find(isSame);
+  trial.accepted.push(...(match?.accepted ?? []));
+  return match !== undefined;
 }
 
 /** Lists what the first attempt wrote and what it left out. Empty unless the request was partially applied. */

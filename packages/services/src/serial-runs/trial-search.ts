@@ -2,6 +2,7 @@
  * Runs one trial, which either interleaves two requests in several ways or injects a fault into one request. Compares
  * each result with fault-free runs that send one request at a time.
  */
+import { groupBy } from '@barksim/checkers/internal';
 import {
   describeCallFault,
   describeSurvivors,
@@ -242,19 +243,27 @@ export class TrialSearch {
       const report = this.#reportOf(attempt);
       if (report.violations.length > 0) return report;
     }
-    const accepting = attempts.find(({ accepted }) => accepted.length > 0);
     const worst =
       attempts.find(({ run }) => run.report.violations.length > 0) ??
       attempts.find(hasWrongData) ??
       attempts.find(({ finding }) => finding !== undefined) ??
       attempts.find(({ run }) => run.report.remarks.length > 0) ??
-      accepting ??
+      attempts.find(({ accepted }) => accepted.length > 0) ??
       attempts[0]!;
-    const report = this.#reportOf(worst);
-    if (accepting === undefined || worst.accepted.length > 0) return report;
-    // Without its remark, the summary would say that the accepted difference never occurred.
-    const remarks = [...report.remarks, ...this.#reportOf(accepting).remarks];
-    return { ...report, remarks: [...new Map(remarks.map((each) => [each.title, each])).values()] };
+    return this.#mergeReports([worst, ...attempts]);
+  }
+
+  /** Returns one report with the remarks of all attempts, so that every `accept` entry in use counts as having occurred. */
+  #mergeReports(attempts: readonly Attempt[]): RunReport {
+    const subjects = new Set<string>();
+    const reports = attempts.map((attempt) => {
+      const { size } = subjects;
+      for (const { subject } of [attempt.finding ?? [], attempt.accepted].flat()) subjects.add(subject);
+      return subjects.size > size ? this.#reportOf(attempt) : attempt.run.report;
+    });
+    const report = reports.find(({ violations }) => violations.length > 0) ?? reports[0]!;
+    const remarks = [report, ...reports].flatMap((each) => each.remarks);
+    return { ...report, remarks: [...groupBy(remarks, ({ title }) => title).values()].map(([first]) => first!) };
   }
 
   #reportOf(attempt: Attempt): RunReport {

@@ -139,6 +139,13 @@ describe('an accepted difference', () => {
 });
 
 describe('a fault', () => {
+  it('reports a difference as accepted if it only lasts until the retry', () => {
+    const subject = 'any request (db.accounts.balance)';
+    const outcome = outcomeOf([500, 200], 5, { beforeRetry: data(3) });
+    const judgment = judgmentOf('fault', outcome, { accept: [`data/atomic: ${subject}`] });
+    expect(judgment).toMatchObject({ finding: undefined, accepted: [{ subject }] });
+  });
+
   it.each([
     ['POST /pay', [200], 5, []],
     ['POST /pay', [500, 200], 10, []],
