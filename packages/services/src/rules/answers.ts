@@ -21,11 +21,14 @@ export function adviseLongLived({ route }: IncomingRequest): string {
   return `If it is a stream or a long poll, add longLived: ['${route}'] to its nodeProcess()`;
 }
 
-/** Call this when a response begins. Warns if it is late, unless it follows a stuck call that has been reported. */
+/** Call this when a response begins. Warns if it is late, unless the request's own stuck call was just reported. */
 export function checkWait(watched: WatchedProcess, request: IncomingRequest): void {
   const waitedMicros = watched.clock.eventMicros - request.receivedMicros;
   if (waitedMicros < LONG_WAIT_MICROS || request.isLongLived) return;
-  if (watched.clock.eventMicros - watched.callHistory.givenUpMicros < LONG_WAIT_MICROS) return;
+  const isExplained = watched.callHistory.givenUp.some(
+    ({ call, atMicros }) => request.calls.has(call) && watched.clock.eventMicros - atMicros < LONG_WAIT_MICROS,
+  );
+  if (isExplained) return;
   const advice = adviseOnLoop(watched, request) ?? 'Give outgoing calls a timeout: fetch waits 300 s by default';
   watched.report({
     rule: 'process/answers',

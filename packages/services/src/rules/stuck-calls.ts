@@ -68,7 +68,7 @@ export function reportGivenUp(watched: WatchedProcess, socket: Resource): void {
   const call = findWaitingCall(socket);
   const found = call && describeWait(watched, { call, socket }, 'The wait only ended because TCP timed out');
   if (found === undefined || !watched.options.isOn(CALLS_END.rule)) return;
-  watched.callHistory.givenUpMicros = watched.clock.eventMicros;
+  watched.callHistory.givenUp.push({ call: call!, atMicros: watched.clock.eventMicros });
   watched.report({ ...CALLS_END, ...found, seen: `${watched.hostName} ${found.seen}` });
 }
 

@@ -26,8 +26,8 @@ export class CallHistory {
   onResponse: ((route: string, status: number) => void) | undefined = undefined;
   /** The latest streak of failed calls to each server, keyed by server name. */
   readonly failuresInARow = new Map<string, FailuresInARow>();
-  /** When TCP last timed out a call that `process/calls-end` reported. */
-  givenUpMicros: Micros = -Infinity;
+  /** The calls that TCP timed out and `process/calls-end` reported. */
+  readonly givenUp: { readonly call: OpenCall; readonly atMicros: Micros }[] = [];
   readonly #watched: WatchedProcess;
   /** How many times each kind of call has promptly received a complete reply. */
   readonly #promptReplies = new Map<string, number>();

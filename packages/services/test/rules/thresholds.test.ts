@@ -33,13 +33,15 @@ describe('process/answers', () => {
   });
 
   it.each([
-    [1, []],
-    [60, ['warning: shop answers GET /a late']],
-  ])('a response %i s after TCP gives up on a call adds %j to that finding', (seconds, subjects) => {
+    [1, 'its own', []],
+    [1, 'another', ['warning: shop answers GET /a late']],
+    [60, 'its own', ['warning: shop answers GET /a late']],
+  ])('a response %i s after TCP gives up on %s call adds %j to that finding', (seconds, whose, subjects) => {
     const shop = new ScriptedProcess();
-    const { answer } = shop.at(5).receive('GET /a');
+    const { request, answer } = shop.at(5).receive('GET /a');
     const db = shop.connect('db');
     db.send(REDIS_COMMAND);
+    if (whose === 'its own') request.calls.add(db.client.calls.open[0]!);
     shop.at(930);
     db.client.noteGivenUp();
     shop.at(930 + seconds);
