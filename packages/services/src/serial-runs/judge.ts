@@ -2,7 +2,7 @@
  * Checks the outcome of a trial (two concurrent requests, or one request with a fault). Its data and responses must
  * match those of a serial run, which sends requests one at a time without faults. Describes any difference.
  */
-import { titleOfFinding, type RuleFinding } from '@barksim/sim-core';
+import { findAcceptEntry, titleOfFinding, type FindingPolicy, type RuleFinding } from '@barksim/sim-core';
 import { isWriteRoute } from '@barksim/wire';
 import type { Expectation, Outcome, Reply, Sending } from './script.ts';
 import { compareSnapshots, withEchoes, type Noise } from './snapshots/compare.ts';
@@ -88,8 +88,7 @@ export function judge(
 ): Judgment {
   const rule = RULE_OF_MODE[mode];
   const routes = order.map((at) => examples[at]!.route);
-  const racing = routes[0] === routes[1] ? `${routes[0]} twice` : routes.toSorted().join(' and ');
-  const name = mode === 'fault' ? `${routes[0]} with a fault` : `${racing} at once`;
+  const name = nameOf(mode, routes);
   const findAccepted = (part: Part): string | undefined =>
     [name, ANY_REQUEST]
       .map((each) => `${each} (${part.name})`)
@@ -110,6 +109,24 @@ export function judge(
       seen: describeDifference([part.row])[0]!,
     })),
   };
+}
+
+/**
+ * Whether a difference is accepted for any request, but not for one of `routes` by name. Losing it then goes unnoticed,
+ * although the user has never seen that finding for these routes.
+ */
+export function isAcceptedUnseen(policy: FindingPolicy, routes: readonly string[], part: Part): boolean {
+  const accepts = (rule: string, name: string): boolean =>
+    findAcceptEntry(policy, titleOfFinding({ rule, subject: `${name} (${part.name})` })) !== undefined;
+  const { race, fault } = RULE_OF_MODE;
+  const isNamed = (route: string): boolean =>
+    accepts(fault, nameOf('fault', [route])) || accepts(race, nameOf('race', [route, route]));
+  return (accepts(fault, ANY_REQUEST) || accepts(race, ANY_REQUEST)) && !routes.some(isNamed);
+}
+
+function nameOf(mode: Sending['mode'], routes: readonly string[]): string {
+  if (mode === 'fault') return `${routes[0]} with a fault`;
+  return `${routes[0] === routes[1] ? `${routes[0]} twice` : routes.toSorted().join(' and ')} at once`;
 }
 
 /** Whether two runs have the same data, and the same reply to each request. */

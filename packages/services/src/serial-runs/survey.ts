@@ -6,6 +6,7 @@ import type { RecordedStep } from '../recorded-requests/recorded-requests.ts';
 import { routeOf } from '../recorded-requests/routes.ts';
 import { slotsOf } from '../recorded-requests/slots.ts';
 import type { PlannedStep } from '../workload/planned-steps.ts';
+import { isAcceptedUnseen } from './judge.ts';
 import {
   callsBetween,
   findVariations,
@@ -21,7 +22,8 @@ import {
 } from './run-script.ts';
 import { CONFIRM_MICROS, SETTLE_MICROS, type Example, type SurveyedRequest } from './script.ts';
 import { changedTables, findReferences, type Noise } from './snapshots/compare.ts';
-import { effectOf, listChanges, type Effect } from './snapshots/effect.ts';
+import type { Part } from './snapshots/difference-parts.ts';
+import { effectOf, listChanges, listUnnoticed, type Effect } from './snapshots/effect.ts';
 import { footprintOf, overlap, type Footprint } from './snapshots/footprint.ts';
 
 const MAX_LATER_READS = 8;
@@ -70,7 +72,10 @@ export class Survey {
     // Compare timestamps with the tolerance of the longest trial, which waits after each of its two requests.
     const noise = noiseOf(stage, { ...run, endMicros: run.endMicros + 2 * CONFIRM_MICROS }, this.variations.race);
     const restless = listChanges(run.state, run.afterIdling!);
-    const effects = run.surveyed.map((each) => effectOfRequest(each, noise, restless));
+    const effects = run.surveyed.map((each) => {
+      const route = this.#exchangeOf(each.step)?.route ?? each.route;
+      return effectOfRequest(each, noise, restless, (part) => isAcceptedUnseen(stage.scenario, [route], part));
+    });
     this.usesReads = effects.every(({ tables }) =>
       tables.every((table) => stubs.some((name) => table.startsWith(`${name}.`))),
     );
@@ -167,11 +172,18 @@ export class Survey {
 }
 
 /** Returns a request's effect, allowing for background work that finishes after the step's next request starts. */
-function effectOfRequest(surveyed: SurveyedRequest, noise: Noise, restless: readonly string[]): Effect {
+function effectOfRequest(
+  surveyed: SurveyedRequest,
+  noise: Noise,
+  restless: readonly string[],
+  isUnseen: (part: Part) => boolean,
+): Effect {
   const { before, after, settled, isAccepted, request } = surveyed;
   const own = effectOf(before, after, noise, restless);
   const mayComeLater = own.tables.length === 0 && after !== settled && isAccepted && isWriteRoute(routeOf(request));
-  return mayComeLater ? effectOf(before, settled, noise, restless) : own;
+  const { tables, leftOut } = mayComeLater ? effectOf(before, settled, noise, restless) : own;
+  const unnoticed = listUnnoticed({ before, after: mayComeLater ? settled : after }, noise, isUnseen, restless);
+  return { tables, leftOut: [...leftOut, ...unnoticed] };
 }
 
 /**

@@ -16,7 +16,7 @@ import {
 import { maskName } from '@barksim/sim-core/internal';
 import { maskPrivateValues } from '@barksim/wire';
 import { chooseHolds } from './choose-trials.ts';
-import { isSameOutcome, judge, orderOf, ordersFor, type Judgment } from './judge.ts';
+import { isAcceptedUnseen, isSameOutcome, judge, orderOf, ordersFor, type Judgment } from './judge.ts';
 import {
   faultOn,
   callsBetween,
@@ -39,7 +39,7 @@ import {
   type Sending,
 } from './script.ts';
 import type { Variation } from './snapshots/compare.ts';
-import { describeLeftOut, effectOf } from './snapshots/effect.ts';
+import { describeLeftOut, effectOf, listUnnoticed } from './snapshots/effect.ts';
 import { maskCells } from './snapshots/secret-cells.ts';
 
 const HOLD_MICROS: Micros = 400 * MILLISECOND;
@@ -96,7 +96,7 @@ export class TrialSearch {
       { mode: 'race', order, waitMicros, leadMicros: 0, how: 'both start at the same time' },
     ]);
     // Check again, because the search may have learned that the only changed fields are generated.
-    if (report.violations.length === 0) this.#checkEffect(order, waitMicros);
+    if (report.violations.length === 0) this.#checkNoticed(order, waitMicros, report);
     return report;
   }
 
@@ -147,7 +147,7 @@ export class TrialSearch {
         `cannot inject the fault: when sent again, the request does not call ${masked.call} and writes nothing`,
         report,
       );
-    this.#checkEffect([0], RECOVER_MICROS);
+    this.#checkNoticed([0], RECOVER_MICROS, report);
     return report;
   }
 
@@ -213,6 +213,20 @@ export class TrialSearch {
         run.report,
       );
     return run;
+  }
+
+  /** Like `#checkEffect`, but also throws if the whole effect is accepted. `report` is the result of the search. */
+  #checkNoticed(order: readonly number[], waitMicros: Micros, report: RunReport): void {
+    const run = this.#checkEffect(order, waitMicros);
+    const { examples, reads } = this.#subject;
+    if (reads === undefined) return;
+    const routes = examples.map(({ route }) => route);
+    const names = listUnnoticed(
+      { before: this.#serial([], waitMicros).state, after: run.state },
+      noiseOf(this.#stage, run, this.variation),
+      (part) => isAcceptedUnseen(this.#stage.scenario, routes, part),
+    );
+    if (names.length > 0) throw new NoResult(describeLeftOut(names), report);
   }
 
   /** Returns the interleavings to try. Each pauses the first request at a different call while the second one runs. */

@@ -23,6 +23,15 @@ it('reports a route as untested if it only changes a generated field', async () 
   ]);
 });
 
+it.each([
+  [['POST /renewals'], ['any request']],
+  [[], ['POST /renewals twice at once']],
+  [[], ['any request', 'POST /renewals twice at once']],
+])('reports %j as untested if its only change is accepted for %j', async (routes, requests) => {
+  const { violations, tested } = await run(plans.acceptingDate(...requests));
+  expect([violations, Object.keys(tested.serialRuns!.problems!)]).toEqual([[], routes]);
+});
+
 it("does not mistake a heartbeat for a request's effect", async () => {
   const { planned, problems } = (await run(plans.beating)).tested.serialRuns!;
   expect([planned!['pairs'], problems]).toEqual([{ 1: 1 }, {}]);

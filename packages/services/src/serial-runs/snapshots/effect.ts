@@ -1,7 +1,7 @@
 /** Determines how a request changed the data, and whether `compareSnapshots` would notice if that change were lost. */
 import { maskPrivateValues } from '@barksim/wire';
 import { compareSnapshots, NO_NOISE, type Noise } from './compare.ts';
-import { partsOf } from './difference-parts.ts';
+import { compareParts, partsOf, type Part } from './difference-parts.ts';
 import type { Snapshot } from './snapshot.ts';
 
 export interface Effect {
@@ -22,6 +22,18 @@ export function effectOf(before: Snapshot, after: Snapshot, noise: Noise, restle
   return { tables, leftOut: listChanges(before, after, restless) };
 }
 
+/** Returns the data that a request changed, if losing the whole change would only leave accepted differences. */
+export function listUnnoticed(
+  { before, after }: Readonly<Record<'before' | 'after', Snapshot>>,
+  noise: Noise,
+  isAccepted: (part: Part) => boolean,
+  restless: readonly string[] = [],
+): string[] {
+  const { accepted, wrong } = compareParts(before, after, noise, isAccepted);
+  if (accepted.length === 0 || wrong.length > 0) return [];
+  return [...new Set([...listChanges(before, after, restless), ...accepted.map(({ data }) => data)])];
+}
+
 /** Returns all fields and tables that changed. A row expiring doesn't count as a change. */
 export function listChanges(before: Snapshot, after: Snapshot, without: readonly string[] = []): string[] {
   const expiringOf = ({ expiring = {} }: Snapshot): Snapshot => ({ nodes: expiring, unreadable: {} });
@@ -37,6 +49,6 @@ export function describeLeftOut(names: readonly string[]): string {
   const changed = maskPrivateValues(names.join(', '));
   return (
     `it changes only ${changed}. The comparison skips data that is generated, expires, ` +
-    'or is a timestamp that changes only slightly, so it would not notice a lost change'
+    'is accepted for any request, or is a timestamp that changes only slightly, so it would not notice a lost change'
   );
 }
