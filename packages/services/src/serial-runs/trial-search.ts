@@ -267,7 +267,7 @@ export class TrialSearch {
     return this.#mergeReports([worst, ...attempts]);
   }
 
-  /** Returns one report with the remarks of all attempts, so that every `accept` entry in use counts as having occurred. */
+  /** Returns one report with the remarks of all attempts, so that no `accept` entry in use looks unused. */
   #mergeReports(attempts: readonly Attempt[]): RunReport {
     const subjects = new Set<string>();
     const reports = attempts.map((attempt) => {

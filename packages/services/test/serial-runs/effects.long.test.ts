@@ -23,13 +23,15 @@ it('reports a route as untested if it only changes a generated field', async () 
   ]);
 });
 
-it.each([
-  [['POST /renewals'], ['any request']],
-  [[], ['POST /renewals twice at once']],
-  [[], ['any request', 'POST /renewals twice at once']],
-])('reports %j as untested if its only change is accepted for %j', async (routes, requests) => {
-  const { violations, tested } = await run(plans.acceptingDate(...requests));
-  expect([violations, Object.keys(tested.serialRuns!.problems!)]).toEqual([[], routes]);
+it('reports a route as untested if its only change is accepted for any request, but not by name', async () => {
+  const untested = async (scenario: Scenario) => Object.keys((await run(scenario)).tested.serialRuns!.problems!);
+  expect(await untested(plans.acceptingAny)).toEqual(['POST /renewals']);
+  expect(await untested(plans.acceptingByName)).toEqual([]);
+});
+
+it('reports the accepted differences of all interleavings', async () => {
+  const { remarks } = await runCampaign({ scenario: plans.crossed, seeds: firstSeeds(1), checksSample: false });
+  expect(remarks.map(({ title }) => title).sort()).toEqual(plans.CROSSED_RACES);
 });
 
 it("does not mistake a heartbeat for a request's effect", async () => {

@@ -51,7 +51,8 @@ describe('a lost update without a check', () => {
   });
 
   it('can be accepted by its title', SLOW, async () => {
-    const report = { remarks: [{ kind: 'accepted', title: bank.RACE }] };
+    const warning = { kind: 'warning', title: 'data/serializable: POST /deposits twice at once: a reply differs' };
+    const report = { remarks: [{ kind: 'accepted', title: bank.RACE }, warning] };
     expect(await replay(bank.accepting)).toMatchObject({ outcome: 'not-reproduced', report });
     expect(await run(bank.accepting, 'trial-0')).toMatchObject({ verdict: 'pass', ...report });
   });
@@ -88,6 +89,12 @@ describe('serialRuns', () => {
 
   it('reports a route with no visible effect as untested', SLOW, async () => {
     expect((await fuzz(bank.unseen, 2)).gaps).toMatchObject([{ rule: 'data/compared', subject: 'POST /token' }]);
+  });
+
+  it('reports a route as untested if all its visible effects are accepted for any request', SLOW, async () => {
+    const { tested, remarks } = await run(bank.acceptingAll, 'trial-0');
+    expect(Object.keys(tested.serialRuns!.problems!)).toEqual(['POST /deposits']);
+    expect(remarks[0]).toMatchObject({ kind: 'accepted' });
   });
 
   it('finds a duplicate call caused by a lost reply, unless it has an idempotency key', SLOW, async () => {
