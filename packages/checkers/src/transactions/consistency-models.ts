@@ -52,7 +52,7 @@ export const TRANSACTION_LEVELS = [
   'read-committed',
 ] as const;
 
-/** An isolation level. `strict` and `strong` levels respect real time, and `strong-session` ones each client's order. */
+/** An isolation level. The `strong-session` ones respect each client's order, and the other strong ones real time. */
 export type TransactionLevel = (typeof TRANSACTION_LEVELS)[number];
 
 export function forbids(model: ConsistencyModel | TransactionLevel, anomaly: string): boolean {

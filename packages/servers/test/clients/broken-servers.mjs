@@ -57,7 +57,8 @@ const DATA_TYPES = {
 };
 
 const isRead = ({ f, value }) =>
-  ['get', 'read', 'dequeue', 'acquire', 'generate'].includes(f) || (f === 'txn' && value.every(([step]) => step === 'r'));
+  ['get', 'read', 'dequeue', 'acquire', 'generate'].includes(f) ||
+  (f === 'txn' && value.every(([step]) => step === 'r'));
 
 /** Each server returns the operation's result, or `refused`. `state.past` has the earlier operations. */
 const SERVERS = {
