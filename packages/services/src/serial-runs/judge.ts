@@ -116,7 +116,7 @@ export function judge(
  * although the user has never seen that finding for these routes.
  */
 export function isAcceptedUnseen(policy: FindingPolicy, routes: readonly string[], part: Part): boolean {
-  const accepts = (rule: string, name: string): boolean =>
+  const accepts = (rule: RuleFinding['rule'], name: string): boolean =>
     findAcceptEntry(policy, titleOfFinding({ rule, subject: `${name} (${part.name})` })) !== undefined;
   const { race, fault } = RULE_OF_MODE;
   const isNamed = (route: string): boolean =>
