@@ -1,5 +1,5 @@
-// Runs transactions for clients, and keeps nothing on disk. A transaction that writes also locks the keys that it
-// reads, which rules out write skew.
+// Runs transactions for clients. A transaction that writes also locks the keys that it reads, which rules out write
+// skew. Only each client's last request id is on disk, so that a duplicated request never runs twice.
 import { program, type Node, type NodeId, type TransactionRequest } from 'barksim';
 import { shardOf, type Message } from './messages.ts';
 
@@ -16,7 +16,8 @@ type Transaction = {
   start: number;
   commit: number;
 };
-type State = { open: Record<string, Transaction> };
+type LastIds = Record<NodeId, number>;
+type State = { open: Record<string, Transaction>; lastIds: LastIds };
 
 const RESEND = '20ms';
 
@@ -26,7 +27,8 @@ const writes = (transaction: Transaction, key: string) =>
 function ask(txn: string, transaction: Transaction, node: Node<Message>) {
   const { phase, start, commit } = transaction;
   const primary = transaction.keys[0]!;
-  if (phase === 'start' || phase === 'stamp') return node.send(node.find('oracle'), { type: 'askTime', txn, phase });
+  if (phase === 'start' || phase === 'stamp')
+    return node.sendWhenDurable(node.find('oracle'), { type: 'askTime', txn, phase });
   if (phase === 'commit')
     return node.send(shardOf(primary, node), { type: 'commit', txn, key: primary, start, commit });
   for (const key of transaction.missing) {
@@ -65,7 +67,7 @@ function finish(state: State, txn: string, transaction: Transaction, ok: boolean
 }
 
 export const gateway = program({
-  start: (_node: Node<Message>): State => ({ open: {} }),
+  start: (node: Node<Message>): State => ({ open: {}, lastIds: { ...node.disk.cell<LastIds>('lastIds').read() } }),
   timers: {
     resend(state, node, txn: string) {
       const transaction = state.open[txn];
@@ -77,7 +79,9 @@ export const gateway = program({
   on: {
     txn(state, { id, value: steps }, client, node) {
       const txn = `${client}.${id}`;
-      if (txn in state.open) return;
+      if (id <= (state.lastIds[client] ?? 0)) return;
+      state.lastIds[client] = id;
+      node.disk.cell<LastIds>('lastIds').write({ ...state.lastIds });
       const keys = [...new Set(steps.map((step) => step[1]))];
       const transaction: Transaction = {
         client,
