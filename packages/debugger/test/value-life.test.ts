@@ -82,11 +82,11 @@ describe('following a value', () => {
       'server handles write {value: "v1"} from client: value null → "v1"; sends answer {value: null} to client',
       '> server handles write {value: "v2"} from client: value "v1" → "v2"; sends answer {value: ' +
         'null} to client [stores "v2"; confirms "v2"]',
-      'client: write "v2" -> ok',
+      'client: op2 (write "v2" -> ok)',
       'Fault: server loses power until 0.110000s',
       'server restarts: value "v2" → null [loses "v2"]',
       'server handles read from client: sends answer {value: null} to client',
-      'client: read -> nil',
+      'client: op3 (read -> nil)',
     ]);
   });
 
@@ -128,10 +128,10 @@ describe('following a value', () => {
         '[stores "v1"]',
       'server handles write {value: "v2"} from client: value "v1" → "v2"; sends answer {value: null} to client ' +
         '[stores "v2"; confirms "v2"]',
-      'client: write "v2" -> ok',
+      'client: op2 (write "v2" -> ok)',
       '> server handles its retry timer: value "v2" → "v1" [stores "v1"; overwrites "v2"]',
       'server handles read from client: sends answer {value: "v1"} to client',
-      'client: read -> "v1"',
+      'client: op3 (read -> "v1")',
     ]);
   });
 });

@@ -156,8 +156,8 @@ describe('the bars', () => {
     const page = await mount(OperationBars, { state });
     expect(page.texts('.conflicting')).toMatchInlineSnapshot(`
       [
-        "put key "y" "v6" → ok",
-        "get key "y" → nil",
+        "op6: put key "y" "v6" → ok",
+        "op7: get key "y" → nil",
       ]
     `);
     expect(failure.violation.about).toHaveLength(page.all('.conflicting').length);

@@ -61,7 +61,7 @@ it('finds a reply sent before its sync with random faults, and shows the cause f
     const { story } = await callFromEventLoop(() => withStory(scenario, failure));
     const text = story!.lines.map((line) => line.text).join('\n');
     // The power loss may take any number of writes, or only part of one.
-    expect(text).toMatch(/server loses power.*unsynced writes: .*bytes of value.*server: recovers.*client: read/s);
+    expect(text).toMatch(/server loses power.*unsynced writes: .*bytes of value.*server: recovers.*op\d+ \(read/s);
     expect(text).not.toContain('serves a request');
     return expect((await run(scenarioOf('server', 'none', faults), seed)).verdict).toBe('pass');
   }
