@@ -4,7 +4,7 @@ import type { Specification } from './models/specification.ts';
 import { checkHistory } from './registers/check-registers.ts';
 import type { LinearizabilityOptions, LinearizabilityVerdict } from './linearizability/check-linearizability.ts';
 
-/** What any checker says about a history. */
+/** The verdict that all history checkers share. */
 export type HistoryVerdict =
   | { readonly verdict: 'ok' }
   | { readonly verdict: 'unknown'; readonly reason: string }

@@ -30,7 +30,7 @@ const WEAKEST_FORBIDDING: Readonly<Record<string, ConsistencyModel>> = {
   'G2-item': 'serializable',
 };
 
-/** What else orders transactions, weakest first: nothing, their sessions, or real time. Named as in an anomaly. */
+/** An anomaly's suffix names the extra order that it relies on. Weakest first: none, session order, real time. */
 const ORDERS = ['', '-process', '-realtime'] as const;
 
 /** Splits the models that have an order into their two parts. The names are Jepsen's. */

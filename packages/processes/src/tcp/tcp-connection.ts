@@ -507,7 +507,7 @@ export class TcpConnection {
       this.#hasPeerEnded = true;
       this.#sendAck();
     }
-    // Whatever cuts off a connection closes both directions, even if the peer never answers.
+    // The proxy closes both directions, so the sender reads an end even if the peer never answers.
     const hasLearnedOfCut = this.#isCutOff && this.#isReading && !this.#timers.has('break');
     if ((this.#hasPeerEnded || hasLearnedOfCut) && !this.#hasReadEnd) {
       this.#hasReadEnd = true;
