@@ -38,6 +38,7 @@ export const TASKS = {
   'zoo:services': (args) => script('all', `${BENCHMARKS}/service-zoo/main.js`, args),
   'zoo:protocols': (args) => script('all', `${BENCHMARKS}/protocol-zoo/main.js`, args),
   'zoo:stories': (args) => script('all', `${BENCHMARKS}/stories/main.js`, args),
+  mutants: (args) => script('all', `${BENCHMARKS}/mutants/main.js`, args),
   litmus: (args) => script('all', `${BENCHMARKS}/litmus/main.js`, args),
 };
 

@@ -1,0 +1,63 @@
+/** `npm run mutants`: fuzzes mechanical mutants of Raft and BarkFS, and lists the ones that survive. */
+import os from 'node:os';
+import { readJson } from '../saved-results.ts';
+import { fail, readArguments, refuse, reportError } from '../script.ts';
+import { HARMLESS_MUTANTS_FILE, listMutants, SYSTEMS, type Mutant, type System } from './catalog.ts';
+import { describeTrial, runTrial } from './trial.ts';
+
+const USAGE = `npm run mutants -- ${Object.keys(SYSTEMS).join('|')} [ID ...] [options]
+Fuzzes a sample of mutants, or the ones you name. Fails if a mutant that is recorded as harmless gets caught.`;
+
+const { names, ...options } = readArguments(USAGE, {
+  count: { default: 20, describe: 'number of mutants in the sample' },
+  first: { default: 0, min: 0, describe: 'where the sample starts in the shuffled list of mutants; it wraps around' },
+  seconds: { default: 60, describe: 'CPU time per mutant' },
+  seed: { default: 0, min: 0, describe: 'the first seed' },
+  jobs: { default: os.availableParallelism(), describe: 'number of mutants to fuzz in parallel' },
+});
+const [system = '', ...ids] = names;
+if (!Object.hasOwn(SYSTEMS, system)) refuse(`name the system to mutate\nusage: ${USAGE}`);
+
+const all = await listMutants(system as System);
+const chosen = ids.length > 0 ? ids.map(findMutant) : sample();
+const harmless = readJson<Record<string, string>>(HARMLESS_MUTANTS_FILE);
+const { scenario } = SYSTEMS[system as System];
+const trial = { scenario, firstSeed: options.seed, maxSeeds: Number.MAX_SAFE_INTEGER, seconds: options.seconds };
+console.log(`Fuzzing ${chosen.length} of ${all.length} mutants with ${scenario}, for up to ${options.seconds} s each`);
+
+const original = await runTrial(trial);
+if (original.failure !== undefined) {
+  fail(`Even without a mutant, seed ${options.seed + original.fingerprints.length} fails: ${original.failure.seen}`);
+  process.exit();
+}
+const counts = { caught: 0, harmless: 0, unexplained: 0 };
+const waiting = chosen.values();
+await Promise.all(Array.from({ length: options.jobs }, work));
+console.log(`${counts.caught} caught, ${counts.harmless} recorded as harmless, ${counts.unexplained} to examine`);
+
+async function work(): Promise<void> {
+  for (const mutant of waiting) await fuzzMutant(mutant).catch(reportError);
+}
+
+async function fuzzMutant(mutant: Mutant): Promise<void> {
+  const result = await runTrial({ ...trial, mutant });
+  const reason = harmless[mutant.id];
+  const lines = [`${mutant.id} ${mutant.place}: ${mutant.change}`, describeTrial(result, original, options.seed)];
+  if (reason !== undefined) lines.push(`recorded as harmless: ${reason}`);
+  console.log(lines.join('\n  '));
+  if (result.failure === undefined) counts[reason === undefined ? 'unexplained' : 'harmless'] += 1;
+  else counts.caught += 1;
+  if (result.failure !== undefined && reason !== undefined)
+    fail(`${mutant.id} isn't harmless, or this is a false alarm: ${result.failure.seen}`);
+}
+
+function sample(): Mutant[] {
+  return Array.from(
+    { length: Math.min(options.count, all.length) },
+    (_, at) => all[(options.first + at) % all.length]!,
+  );
+}
+
+function findMutant(id: string): Mutant {
+  return all.find((each) => each.id === id) ?? refuse(`${system} has no mutant "${id}": its code may have changed`);
+}
