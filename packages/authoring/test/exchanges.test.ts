@@ -179,15 +179,25 @@ describe('a loop during a fault that lasts until after the run', () => {
   });
 
   it.each<[string, Fault, object?]>([
-    ['it may be waiting for a paused server', pause(2)],
-    ['the fault is on every link', { kind: 'slow-link', extraMicros: 1, at: 50_000, until: 2 * SECOND }],
-    [
-      'it has a client, which may be waiting for a paused one',
-      pause(3),
-      { ...peerWith(echo), records: 'transactions' },
-    ],
-  ])('passes if %s', (_, fault, peer) => {
-    const { violations, remarks, events } = runDuring(fault, peer);
+    ['a paused server', pause(2)],
+    ['a paused client, because it has a client too', pause(3), { ...peerWith(echo), records: 'transactions' }],
+  ])('is a warning if it may be waiting for %s', (_, fault, peer) => {
+    const { violations, remarks } = runDuring(fault, peer);
+    expect(violations).toEqual([]);
+    expect(remarks).toMatchObject([{ seen: expect.stringContaining('may be waiting for a fault on another node') }]);
+  });
+
+  it('is a violation if it goes on once the other server is back', () => {
+    expect(runDuring({ ...pause(2), until: 500_000 }).violations).toMatchObject([{ nodes: ['peer1', 'peer2'] }]);
+  });
+
+  it('passes if the fault is on its own links', () => {
+    const { violations, remarks, events } = runDuring({
+      kind: 'slow-link',
+      extraMicros: 1,
+      at: 50_000,
+      until: 2 * SECOND,
+    });
     expect([...violations, ...remarks]).toEqual([]);
     expect(events).toBeGreaterThan(1_000);
   });

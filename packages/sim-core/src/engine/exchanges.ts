@@ -5,8 +5,9 @@
  * too, so one is only reported if it repeats its messages, changes no state and outlasts the faults. Checking this is
  * expensive, so events are only sampled until one turns out to belong to a long exchange.
  *
- * A loop may be waiting for a node that takes no part in it, such as a crashed leader. It must therefore outlast the
- * faults on every server. Servers don't depend on clients, so a fault on clients only excuses a loop with a client.
+ * Only a fault on one of its own nodes keeps a loop from being watched. But it may also be waiting for a node that takes
+ * no part in it, such as a crashed leader, so it's only a warning until it has outlasted that fault too. Servers don't
+ * wait for clients.
  */
 import { MESSAGE, SYNC, TIMER } from '../events/event-kind.ts';
 import { tryDigest } from '../fingerprint/digest.ts';
@@ -60,6 +61,12 @@ interface Sample {
   readonly hops: number;
 }
 
+/**
+ * Where the temporary faults are, from a loop's point of view: on its `own` nodes, only on `other` nodes that it may be
+ * waiting for, or on `none` that matter to it.
+ */
+type Exposure = 'own' | 'other' | 'none';
+
 /** A long chain of messages that all stem from one event, and which is being watched for an endless loop. */
 interface Exchange {
   readonly origin: number;
@@ -75,7 +82,10 @@ interface Exchange {
   hasRecurred: boolean;
   /** Whether any handler in the chain wrote to disk, which could be progress that node states don't show. */
   hasWritten: boolean;
-  hasClient: boolean;
+  /** The nodes that have handled its messages. */
+  readonly members: Set<NodeId>;
+  /** The faults while it's being watched. If that changes, watching starts over. */
+  readonly exposure: Exposure;
   hops: number;
   events: number;
   lastEventIndex: number;
@@ -90,7 +100,9 @@ interface NotedFault {
   readonly name: string;
   readonly eventIndex: number;
   readonly atMicros: Micros;
-  readonly isOnClients: boolean;
+  readonly targets: readonly Target[];
+  /** The time until which a call fault may still be in effect. */
+  readonly untilMicros: Micros;
 }
 
 /** The message loop detector's state. The maps are keyed by the event that started each message chain. */
@@ -99,8 +111,6 @@ export interface ExchangeState {
   /** For each message chain that was already examined, the length at which to examine it again. */
   readonly postponed: Map<number, number>;
   readonly faults: NotedFault[];
-  /** The times until which a call fault may still be in effect. */
-  readonly affectedUntilMicros: { clients: Micros; servers: Micros };
 }
 
 /** Returns a key for `Plan.busyRoutes`. It omits the receiver, which changes after a failover. */
@@ -109,12 +119,7 @@ export function nameRoute(from: string, type: string): string {
 }
 
 export class ExchangeWatch {
-  state: ExchangeState = {
-    followed: new Map(),
-    postponed: new Map(),
-    faults: [],
-    affectedUntilMicros: { clients: 0, servers: 0 },
-  };
+  state: ExchangeState = { followed: new Map(), postponed: new Map(), faults: [] };
   readonly #world: World;
   readonly #clients: readonly Target[];
   readonly #options: ExchangeOptions;
@@ -136,18 +141,33 @@ export class ExchangeWatch {
   /** Records the start of a fault. A call fault starts when it hits a call and lasts for `durationMicros`. */
   noteFault(name: string, targets: readonly Target[], durationMicros: Micros = 0): void {
     const { eventCount: eventIndex, nowMicros: atMicros } = this.#world;
-    const { followed, faults, affectedUntilMicros } = this.state;
-    const isOnClients = this.#areClients(targets);
+    const { followed, faults } = this.state;
     // Earlier steps no longer count. Reset now, because the fault may end before the next sample.
-    for (const { origin, hasClient } of followed.values()) if (hasClient || !isOnClients) followed.delete(origin);
-    faults.push({ name, eventIndex, atMicros, isOnClients });
-    const side = isOnClients ? 'clients' : 'servers';
-    affectedUntilMicros[side] = Math.max(affectedUntilMicros[side], atMicros + durationMicros);
+    for (const { origin, members, exposure } of followed.values()) {
+      const added = this.#exposureTo(targets, members);
+      if (added === 'own' || (added === 'other' && exposure === 'none')) followed.delete(origin);
+    }
+    faults.push({ name, eventIndex, atMicros, targets, untilMicros: atMicros + durationMicros });
   }
 
-  /** Whether a fault's targets are all clients. A fault without targets affects every node. */
-  #areClients(targets: readonly Target[]): boolean {
-    return targets.length > 0 && targets.every((target) => this.#clients.includes(target));
+  /** A fault without targets affects every node, and a role may stand for any. */
+  #exposureTo(targets: readonly Target[], members: ReadonlySet<NodeId>): Exposure {
+    if (targets.length === 0 || targets.some((target) => typeof target !== 'number' || members.has(target)))
+      return 'own';
+    const isClient = (target: Target): boolean => this.#clients.includes(target);
+    return targets.every(isClient) && ![...members].some(isClient) ? 'none' : 'other';
+  }
+
+  /** Returns the exposure to all the temporary faults that are in effect. */
+  #exposureOf(members: ReadonlySet<NodeId>): Exposure {
+    const { faults, nowMicros } = this.#world;
+    const windows = faults.active
+      .map((position) => faults.faults[position]!)
+      .filter(({ kind, until }) => kind !== 'call-fault' && until !== undefined)
+      .map((fault) => faults.targetsOf(fault));
+    const calls = this.state.faults.filter(({ untilMicros }) => nowMicros < untilMicros).map(({ targets }) => targets);
+    const exposures = [...windows, ...calls].map((targets) => this.#exposureTo(targets, members));
+    return exposures.find((each) => each === 'own') ?? exposures.find((each) => each === 'other') ?? 'none';
   }
 
   /** Inspects the event that is about to run. Returns whether `afterEvent` must be called. */
@@ -175,7 +195,7 @@ export class ExchangeWatch {
     if (!steps.has(step)) steps.set(step, queue.hops);
     exchange.hasRecurred ||= this.#content !== 0 && queue.hops > steps.get(step)!;
     exchange.hasWritten ||= this.#writeCount !== this.#writesBefore;
-    exchange.hasClient ||= this.#clients.includes(queue.node);
+    exchange.members.add(queue.node);
     exchange.hops = Math.max(exchange.hops, queue.hops);
     exchange.events += 1;
     exchange.lastEventIndex = eventCount;
@@ -217,12 +237,15 @@ export class ExchangeWatch {
     if (!isRuleOn(this.#options.disabledRules, RULE)) return;
     for (const exchange of followed.values()) {
       const isSilent = eventCount - exchange.lastEventIndex > SILENT_EVENTS + queue.size;
-      if (isSilent || !this.#isWorthFollowing(exchange.hasClient)) followed.delete(exchange.origin);
+      const exposure = this.#exposureOf(exchange.members);
+      const isSteady = this.#isCrowded || (this.#isAfterFaults(exposure) && exposure === exchange.exposure);
+      if (isSilent || !isSteady) followed.delete(exchange.origin);
     }
     const leastHops = postponed.get(origin) ?? (this.#isCrowded ? 2 : LONG_HOPS);
     if (queue.kind !== MESSAGE || hops < leastHops || followed.has(origin)) return;
-    const hasClient = this.#hasClient({ from, to });
-    if (!this.#isWorthFollowing(hasClient)) return;
+    const members = new Set([from, to]);
+    const exposure = this.#exposureOf(members);
+    if (!this.#isCrowded && !this.#isAfterFaults(exposure)) return;
     const counts = { firstHops: hops, hops, events: 0, lastEventIndex: eventCount, nextCountEvents: COMPARED_EVENTS };
     followed.set(origin, {
       origin,
@@ -231,7 +254,8 @@ export class ExchangeWatch {
       routes: new Map(),
       hasRecurred: false,
       hasWritten: false,
-      hasClient,
+      members,
+      exposure,
       ...counts,
     });
   }
@@ -245,23 +269,9 @@ export class ExchangeWatch {
     return this.#world.queue.size * this.#eventCost > LIMITS.inFlight;
   }
 
-  #hasClient({ from, to }: Pick<Route, 'from' | 'to'>): boolean {
-    return this.#clients.includes(from) || this.#clients.includes(to);
-  }
-
-  #isWorthFollowing(hasClient: boolean): boolean {
-    return this.#isCrowded || this.#isAfterFaults(hasClient);
-  }
-
-  /** Whether faults have occurred, and the temporary ones that a loop may be waiting for are over. */
-  #isAfterFaults(hasClient: boolean): boolean {
-    const { faults, nowMicros } = this.#world;
-    const { clients, servers } = this.state.affectedUntilMicros;
-    if (this.state.faults.length === 0 || nowMicros < servers || (hasClient && nowMicros < clients)) return false;
-    return faults.active
-      .map((position) => faults.faults[position]!)
-      .filter(({ kind, until }) => kind !== 'call-fault' && until !== undefined)
-      .every((fault) => !hasClient && this.#areClients(faults.targetsOf(fault)));
+  /** Whether a fault has occurred, and none is in effect on the loop's own nodes. */
+  #isAfterFaults(exposure: Exposure): boolean {
+    return this.state.faults.length > 0 && exposure !== 'own';
   }
 
   /** Records a message's sender, receiver and type. Returns a hash of its content, or 0 for overhead like TCP acks. */
@@ -290,15 +300,21 @@ export class ExchangeWatch {
   }
 
   #judgeLoop(exchange: Exchange, mayEnd = false): void {
-    this.#postpone(exchange);
+    const { origin, members, exposure } = exchange;
+    // A loop that may be waiting is watched again right away, because the fault could end at any time.
+    if (exposure === 'other') this.state.followed.delete(origin);
+    else this.#postpone(exchange);
     const { view } = this.#world;
     const { busyRoutes } = this.#options;
     const routes = findCycles(exchange);
     const usual = routes.filter(({ from, type }) => busyRoutes?.includes(nameRoute(view.kindOf(from), type)));
-    if (usual.length === routes.length || !this.#isAfterFaults(exchange.hasClient)) return;
-    const precedesFaults = exchange.origin < this.state.faults[0]!.eventIndex;
+    if (usual.length === routes.length || !this.#isAfterFaults(exposure) || this.#exposureOf(members) === 'own') return;
+    const precedesFaults = origin < this.state.faults[0]!.eventIndex;
     const mayBeUsual = precedesFaults || usual.length > 0 || busyRoutes === undefined;
-    this.#report(exchange, `${exchange.hops} in a row so far, each caused by the one before`, mayEnd || mayBeUsual);
+    const mayBeWaiting = exposure === 'other' || this.#exposureOf(members) === 'other';
+    const extent = `${exchange.hops} in a row so far, each caused by the one before`;
+    if (mayBeWaiting) this.#report(exchange, `${extent}. They may be waiting for a fault on another node to end`, true);
+    else this.#report(exchange, extent, mayEnd || mayBeUsual);
   }
 
   #judgeFlood(exchange: Exchange): void {
@@ -341,14 +357,14 @@ export class ExchangeWatch {
     const longest = busiest.sort((left, right) => right.hops - left.hops)[0]!;
     const link = `The busiest link was from ${view.nameOf(longest.from)} to ${view.nameOf(longest.to)}`;
     if (longest.hops < LONG_HOPS) return link;
-    const origin = this.#describeOrigin({ origin: longest.origin, hasClient: this.#hasClient(longest) });
+    const origin = this.#describeOrigin({ origin: longest.origin, members: new Set([longest.from, longest.to]) });
     return `${link}, in a chain of at least ${longest.hops} messages, each caused by the one before. ${origin}`;
   }
 
   /** Names the event that started a chain, and the last fault before it. Prefers a fault that touches the chain. */
-  #describeOrigin({ origin, hasClient }: Pick<Exchange, 'origin' | 'hasClient'>): string {
+  #describeOrigin({ origin, members }: Pick<Exchange, 'origin' | 'members'>): string {
     const earlier = this.state.faults.filter(({ eventIndex }) => eventIndex <= origin);
-    const fault = earlier.findLast(({ isOnClients }) => hasClient || !isOnClients) ?? earlier.at(-1);
+    const fault = earlier.findLast(({ targets }) => this.#exposureTo(targets, members) === 'own') ?? earlier.at(-1);
     const start = origin === 0 ? 'startup' : `event ${origin}`;
     const after = fault === undefined ? '' : `, after the ${fault.name} at ${formatMicros(fault.atMicros)}`;
     return `The chain goes back to ${start}${after}`;
