@@ -17,6 +17,12 @@ export type HistoryVerdict =
       readonly explanation: string;
     };
 
+/** An operation or a transaction. */
+type Timed = Pick<Operation, 'invokedOrder' | 'returnedOrder'>;
+type PrefixVerdict =
+  | { readonly verdict: 'ok' | 'unknown' }
+  | { readonly verdict: 'violation'; readonly blocked: Timed };
+
 /**
  * Checks whether a history is linearizable. If it isn't, returns the verdict for the shortest non-linearizable prefix,
  * so that `blocked` is the first operation that returned an impossible result.
@@ -35,14 +41,14 @@ export function checkPrefixes(
 }
 
 /** Checks the whole history. If that's a violation, returns the verdict for the shortest prefix that is one too. */
-export function findFirstViolation<Verdict extends HistoryVerdict>(
-  operations: readonly Operation[],
-  check: (prefix: readonly Operation[]) => Verdict,
+export function findFirstViolation<Item extends Timed, Verdict extends PrefixVerdict>(
+  operations: readonly Item[],
+  check: (prefix: readonly Item[]) => Verdict,
 ): Verdict {
   let first = check(operations);
   if (first.verdict !== 'violation' || isPending(first.blocked)) return first;
   const responses = operations.filter((operation) => !isPending(operation)).sort(byReturn);
-  const countUpTo = ({ returnedOrder }: Operation): number =>
+  const countUpTo = ({ returnedOrder }: Timed): number =>
     responses.findLastIndex((response) => response.returnedOrder <= returnedOrder) + 1;
   // A binary search over the number of responses.
   let possible = 0;
@@ -63,7 +69,7 @@ export function findFirstViolation<Verdict extends HistoryVerdict>(
 }
 
 /** Returns the history up to position `order`. Operations that hadn't returned by then become pending. */
-export function historyBefore(operations: readonly Operation[], order: number): Operation[] {
+export function historyBefore<Item extends Timed>(operations: readonly Item[], order: number): Item[] {
   return operations
     .filter(({ invokedOrder }) => invokedOrder < order)
     .map((operation) => (operation.returnedOrder < order ? operation : { ...operation, returnedOrder: Infinity }));

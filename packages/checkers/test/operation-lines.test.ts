@@ -68,3 +68,18 @@ describe('other fields', () => {
     expect(verdictWith('"result":3', [WRITE, unknown])).toBe('ok');
   });
 });
+
+describe('a file of transactions', () => {
+  const transaction = (steps: unknown[][], at: number): string =>
+    JSON.stringify({ client: at, f: 'txn', value: steps, result: steps, invoked: 2 * at, returned: 2 * at + 1 });
+
+  it('is explained by its first anomaly, and still lists the later ones', () => {
+    const history = [[['append', 'x', 1]], [['r', 'x', []]], [['r', 'x', [1]]], [['r', 'y', ['invented']]]];
+    const { witness, anomalies } = checkFile(history.map(transaction).join('\n'));
+    expect(witness.map(({ text }) => text).sort()).toEqual([
+      expect.stringContaining('append "x" = 1'),
+      expect.stringContaining('read "x" = []'),
+    ]);
+    expect(anomalies!.length).toBeGreaterThan(1);
+  });
+});

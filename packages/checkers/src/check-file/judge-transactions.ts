@@ -1,5 +1,7 @@
 /** Checks a transactional history against a consistency model or an isolation level. */
+import { findFirstViolation } from '../check-prefixes.ts';
 import { MalformedHistory } from '../history/malformed-history.ts';
+import { byReturn, isPending } from '../history/operation.ts';
 import { toTransactions } from '../readers/to-transactions.ts';
 import { checkListAppend, checkReadWriteRegister, type AnomalyReport } from '../transactions/check-anomalies.ts';
 import { CONSISTENCY_MODELS, forbids } from '../transactions/consistency-models.ts';
@@ -26,14 +28,40 @@ export function judgeTransactions(
     throw new MalformedHistory(0, `list-append histories cannot be checked for ${level!}`, expected);
   }
   const check = model === 'list-append' ? checkListAppend : checkReadWriteRegister;
-  const report = check(transactions, { ...options, model: consistencyModel });
-  const outcome = outcomeOf(report);
+  const checkModel = (history: readonly Transaction[]) => check(history, { ...options, model: consistencyModel });
+  const report = checkModel(transactions);
+  const outcome = {
+    ...outcomeOf(report),
+    ...(report.verdict === 'violation' && evidenceOf(findFirstAnomaly(transactions, report, checkModel))),
+  };
   if (options.table !== true) return outcome;
   const models =
     model === 'list-append'
       ? anomalyTable(report)
       : judgeLevels(valuesFromBefore(transactions), undefined, options).models!;
   return { ...outcome, models };
+}
+
+/** Returns an anomaly of the shortest prefix that has one. A file without times has no prefixes. */
+function findFirstAnomaly(
+  transactions: readonly Transaction[],
+  report: AnomalyReport,
+  check: (history: readonly Transaction[]) => AnomalyReport,
+): Anomaly {
+  const committed = (history: readonly Transaction[]) => history.filter(({ outcome }) => outcome === 'committed');
+  const first = findFirstViolation(transactions, (prefix) => {
+    const history = prefix === transactions ? prefix : prefix.map(withoutLaterReply);
+    const { verdict, anomalies } = prefix === transactions ? report : check(history);
+    return { verdict, anomalies, blocked: committed(history).sort(byReturn).at(-1)! };
+  });
+  return first.anomalies[0]!;
+}
+
+/** Forgets the outcome and the reads of a transaction that committed after the end of a prefix. */
+function withoutLaterReply(transaction: Transaction): Transaction {
+  if (transaction.outcome !== 'committed' || !isPending(transaction)) return transaction;
+  const steps = transaction.steps.map((step) => (step.f === 'r' ? { ...step, value: undefined } : step));
+  return { ...transaction, outcome: 'unknown', steps };
 }
 
 function evidenceOf({ transactions, explanation }: Anomaly): Pick<Judgment, 'witness' | 'explanation'> {
@@ -43,7 +71,7 @@ function evidenceOf({ transactions, explanation }: Anomaly): Pick<Judgment, 'wit
 function outcomeOf({ verdict, reason = '', anomalies, strongestPossible, notes }: AnomalyReport): Judgment {
   return {
     verdict,
-    ...(verdict === 'violation' ? evidenceOf(anomalies[0]!) : { explanation: reason }),
+    explanation: reason,
     anomalies: [...new Set(anomalies.map(({ name }) => name))],
     details: { strongestPossible: strongestPossible ?? 'none' },
     notes,
