@@ -43,10 +43,10 @@ export function hasSubject({ about = [] }: ReportedViolation): boolean {
   return about.some(({ type }) => type !== 'operation');
 }
 
-/** Whether this event completes one of the client operations that the violation is about. */
-export function endsOperationOf(violation: ReportedViolation, { lines }: EventLines): boolean {
+/** Returns the ids of the client operations that the violation is about, and that this event completes. */
+export function operationsEndedBy({ lines }: EventLines, violation: ReportedViolation): number[] {
   const ids = lines.flatMap(({ kind, data }) => (kind === 'return' ? (data as { readonly id: number }).id : []));
-  return ids.some((id) => operationsNamedBy(violation).has(id));
+  return ids.filter((id) => operationsNamedBy(violation).has(id));
 }
 
 /** Returns the ids of the client operations that a violation is about. Its text calls them `op7` and so on. */

@@ -5,6 +5,7 @@
 import { formatMicros, type Story } from '@barksim/sim-core';
 import type { RunCall } from '../model/run-activity.ts';
 import type { EventSentence, PlacedSentence } from '../model/run-event.ts';
+import { operationsEndedBy } from '../model/trace-facts.ts';
 import { Causes, isRemark } from './chain/causes.ts';
 import { Chain } from './chain/chain.ts';
 import { findFocus, findRace, findSuspect, markOf } from './chain/focus.ts';
@@ -73,6 +74,8 @@ export function composeStory(run: FailedRun): ComposedStory {
   const differing = causes.factFor(difference?.fact?.call);
 
   const writer = new StoryWriter(run, values);
+  const operations = steps ? findOperationCalls(facts, steps) : [];
+  for (const { fact, id } of operations) writer.addRemark(fact, { text: `op${id}` });
   for (const fact of new Set(ending)) writer.addRemark(fact, describeMissingValue(fact, causes));
   for (const fact of new Set(unanswered)) writer.addRemark(fact, describeHandler(fact.call));
   for (const fact of differing)
@@ -92,7 +95,8 @@ export function composeStory(run: FailedRun): ComposedStory {
   for (const { read, missed } of race)
     writer.addRemark(read, { text: `race: reads before the write at #${momentOf(missed).eventIndex} is visible` });
   const racing = race.flatMap(({ read, write, missed }) => [read, write, missed]);
-  for (const fact of [...known, ...differing, ...faults, ...racing]) chain.add(fact);
+  const named = operations.map(({ fact }) => fact);
+  for (const fact of [...known, ...named, ...differing, ...faults, ...racing]) chain.add(fact);
 
   const suspect = steps && findSuspect(chain, steps, culprit);
   const ofCalls = findFocus(chain.facts, causes, unanswered, tester);
@@ -132,6 +136,22 @@ export function composeStory(run: FailedRun): ComposedStory {
     ...(first && { focus: first.focus }),
     ...(second && { rival: second.focus }),
   };
+}
+
+/** Returns the calls whose replies ended the operations that the violation names, for clients that make requests. */
+function findOperationCalls(
+  facts: readonly Fact[],
+  { returns, narration, model }: Steps,
+): { fact: Fact; id: number }[] {
+  return returns.flatMap((index) => {
+    const event = narration.eventAt(index)!;
+    const ids = operationsEndedBy(event, model.violation!);
+    const calls = facts.filter(
+      (fact) => isCall(fact) && fact.node === event.header.node && fact.end?.eventIndex === index,
+    );
+    // If several ended at once, we can't tell which is which.
+    return ids.length === 1 && calls.length === 1 ? { fact: calls[0]!, id: ids[0]! } : [];
+  });
 }
 
 /**

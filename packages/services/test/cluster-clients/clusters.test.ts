@@ -1,8 +1,17 @@
 /** Tests `httpKeyValue` against small clusters. */
 import { expect, it } from 'vitest';
+import { withStory } from '@barksim/debugger';
 import { firstSeeds, runCampaign } from '@barksim/fuzzer';
 import { httpKeyValue } from '@barksim/services';
-import { callFromEventLoop, learnAndDraw, NO_FAULTS, runSeed, SECOND, type Scenario } from '@barksim/sim-core';
+import {
+  callFromEventLoop,
+  failureOf,
+  learnAndDraw,
+  NO_FAULTS,
+  runSeed,
+  SECOND,
+  type Scenario,
+} from '@barksim/sim-core';
 import { SLOW } from '../../../../testing/test-kit.ts';
 import { findAlone, findClusterGroups } from '../../src/obligations/members.ts';
 import * as scenarios from '../fixtures/clusters/store.sim.ts';
@@ -33,6 +42,16 @@ it.each([
 ])('finds %s', SLOW, async (_what, scenario, pattern) => {
   const [violation] = (await run(scenario)).violations;
   expect(`${violation?.property}: ${violation?.seen}`).toMatch(pattern);
+});
+
+it('labels the calls in a story with the names that the violation uses', SLOW, async () => {
+  const report = await run(scenarios.lostKeys);
+  const { story } = await callFromEventLoop(() =>
+    withStory(scenarios.lostKeys, failureOf(scenarios.lostKeys, report)!),
+  );
+  const names = (text: string): Set<string> => new Set(text.match(/\bop\d+/g));
+  const calls = story!.lines.filter(({ call }) => call !== undefined);
+  expect(names(JSON.stringify(calls))).toEqual(names(report.violations[0]!.seen));
 });
 
 it.each([

@@ -6,7 +6,7 @@ import type { SentMessage } from '../../model/message-fates.ts';
 import type { Narration } from '../../model/narration.ts';
 import type { ReplayedEvent } from '../../model/replayed-events.ts';
 import type { RunModel } from '../../model/run-model.ts';
-import { endsOperationOf } from '../../model/trace-facts.ts';
+import { operationsEndedBy } from '../../model/trace-facts.ts';
 import { changedFields, growthOf, valueAt, ValueHistory } from '../../model/value-history.ts';
 import { formatPath } from '../../rendering/paths.ts';
 import { isSameValue, isWorthShowing } from '../../rendering/short-texts.ts';
@@ -47,7 +47,7 @@ export class Steps {
     this.isStandstill =
       last?.atMicros !== model.violation!.atMicros || ['deadline', 'liveness'].includes(last.header.kind);
     this.returns = narration.events
-      .filter((event) => endsOperationOf(model.violation!, event))
+      .filter((event) => operationsEndedBy(event, model.violation!).length > 0)
       .map(({ index }) => index);
     this.#values = new ValueHistory(narration.events);
     const { sentences } = narration;
