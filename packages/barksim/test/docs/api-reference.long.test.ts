@@ -1,6 +1,7 @@
 /** Generates a page in docs/reference/api for each entry point and checks its examples. `-u` updates the pages. */
 import fs from 'node:fs';
 import path from 'node:path';
+import { format } from 'oxfmt';
 import { expect, it } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
 import { workingDirectory } from '../../../../testing/test-kit.ts';
@@ -24,12 +25,11 @@ const cell = (text: string): string => text.replaceAll(/\s+/g, ' ').replaceAll('
 const codeCell = (code: string): string =>
   `\`\` ${cell(code.replaceAll(/\/\*.*?\*\/|;$/gs, '')).trim()} \`\``.replace(/^`` ([^`]*) ``$/, '`$1`');
 
-/** Puts each parameter on its own line. It only breaks at commas followed by `name:`, to leave types intact. */
-function withParametersOnLines(signature: string): string {
-  return signature
-    .replaceAll(/(?<=^[^(]*\(|, )(?=\w+\??: )/g, '\n  ')
-    .replaceAll(' \n', '\n')
-    .replace(/\)(?=: [^)]*$)/, ',\n)');
+/** Formats a declaration, which the bundler may have put on one line. One that lacks its body is left as it is. */
+async function formatted(code: string): Promise<string> {
+  const withCommentLines = code.replaceAll(/\s*(\/\*\*.*?\*\/)\s*/gs, '\n$1\n');
+  const result = await format('api.d.ts', withCommentLines, { printWidth: 116, singleQuote: true });
+  return result.errors.length === 0 ? result.code : code;
 }
 
 function table(heading: string, rows: readonly (readonly [code: string, description: string])[]): string[] {
@@ -37,17 +37,17 @@ function table(heading: string, rows: readonly (readonly [code: string, descript
   return rows.length === 0 ? [] : [[`| ${heading} | description |`, '|---|---|', ...lines].join('\n')];
 }
 
-function describe({
+async function describe({
   name,
   code,
   description,
   members,
   examples,
   defaults = [],
-}: Declaration & Partial<Export>): string[] {
+}: Declaration & Partial<Export>): Promise<string[]> {
   return [
     `### ${name}`,
-    block(code.replaceAll(/^function .{112,}$/gm, withParametersOnLines)),
+    block(await formatted(code)),
     description,
     defaults.length === 0 ? '' : `Defaults: ${defaults.map(codeCell).join(', ')}.`,
     ...table(
@@ -145,17 +145,20 @@ function linkTo(declaration: Declaration): string {
   return `[\`${declaration.name}\`](${page.file}#${anchor})`;
 }
 
-function describePage(page: Page): string {
+const describeAll = async (all: readonly Declaration[]): Promise<string[]> =>
+  (await Promise.all(all.map(describe))).flat();
+
+async function describePage(page: Page): Promise<string> {
   const mentioned = declarationsOf(page).flatMap(mentionedBy);
   const links = new Set(mentioned.filter((each) => !pageHas(page, each)).map(linkTo));
   const sections = {
-    Functions: page.functions.flatMap(describe),
-    Classes: page.classes.flatMap(describe),
+    Functions: await describeAll(page.functions),
+    Classes: await describeAll(page.classes),
     Constants: table(
       'constant',
       page.constants.map(({ code, description }) => [code.slice('const '.length), description]),
     ),
-    Types: page.types.flatMap(describe),
+    Types: await describeAll(page.types),
     'Types on other pages': links.size === 0 ? [] : [[...links].sort().join(',\n')],
   };
   const paragraphs = [
@@ -188,5 +191,5 @@ it.each(PLANNED_PAGES)('the page for $entry is up to date', async (page) => {
   expect(fs.readFileSync(path.join(PAGES, '../../README.md'), 'utf8')).toContain(
     `[\`${page.entry}\`](reference/api/${page.file})`,
   );
-  await expect(describePage(page)).toMatchFileSnapshot(path.join(PAGES, page.file));
+  await expect(await describePage(page)).toMatchFileSnapshot(path.join(PAGES, page.file));
 });
