@@ -78,9 +78,11 @@ function printBuiltIn(terminal: Terminal, scenarios: readonly Scenario[]): void 
     }
     print(terminal, '');
   }
-  const bugs = new Map(scenarios.flatMap((scenario) => scenario.bugs.map((bug) => [bug.id, bug])));
+  // Many scenarios share a bug, but some only give its summary.
+  const all = scenarios.flatMap((scenario) => scenario.bugs);
+  const bugs = all.filter((bug) => bug === all.find(({ id }) => id === bug.id));
   print(terminal, `${terminal.style.strong('Known bugs')} (turn one on with --bug)`);
-  for (const bug of bugs.values()) printBug(terminal, bug);
+  for (const bug of bugs) printBug(terminal, bug);
 }
 
 function printScenario(terminal: Terminal, { name, summary }: Scenario, detail: string, bugs: string): void {

@@ -58,7 +58,7 @@ it('--built-in prints a paragraph for each family and one for the known bugs', a
   const { stdout } = await barksim(['list', '--built-in']);
   expect(stdout.split('\n\n').map((text) => /\w+/.exec(text)![0])).toEqual(['raft', 'barkfs', 'incident', 'Known']);
   expect(stdout).toMatch(/^raft\/swarm \(10\.0s\)\n( {2}.*\n)+? {2}known bugs: \d+ of the raft bugs below$/m);
-  expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(/ R1 [^;]* wraps a program; violates raft\//);
+  expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(/ E1 [^;]* replaces adoptTerm; violates raft\//);
 });
 
 it("--faults shows each field's range and default", async () => {
