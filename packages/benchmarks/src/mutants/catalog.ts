@@ -12,12 +12,13 @@ const COMPILED = new URL('../../../barkfs-nodes/dist/', import.meta.url);
 const SOURCES = new URL('../../../barkfs-nodes/src/', import.meta.url);
 const MAX_QUOTED_CHARACTERS = 90;
 
-/** For each system, the scenario to fuzz and the files to mutate. Clients and the validation of options are left out. */
-export const SYSTEMS = {
-  raft: { scenario: 'raft/swarm', files: /^raft\/(?!operator\/|kv\/client|options|service)/ },
-  barkfs: { scenario: 'barkfs/swarm', files: /^(barkfs\/(master|metadata|chunk-server)\/|raft\/service)/ },
+/** The files to mutate. Clients, operators and the validation of options are left out. */
+const FILES = {
+  raft: /^raft\/(?!operator\/|kv\/client|options)/,
+  barkfs: /^barkfs\/(master|metadata|chunk-server)\//,
 };
-export type System = keyof typeof SYSTEMS;
+export const SYSTEMS = Object.keys(FILES) as System[];
+export type System = keyof typeof FILES;
 
 export interface Mutant {
   /** Eight hex digits. It only changes if the edited code changes or moves to another function. */
@@ -36,7 +37,7 @@ export async function listMutants(system: System): Promise<Mutant[]> {
   const files = fs
     .readdirSync(SOURCES, { recursive: true, encoding: 'utf8' })
     .map((file) => file.replaceAll('\\', '/'))
-    .filter((file) => file.endsWith('.ts') && SYSTEMS[system].files.test(file));
+    .filter((file) => file.endsWith('.ts') && FILES[system].test(file));
   const mutants = await Promise.all(files.map(mutantsOfFile));
   return mutants.flat().sort((left, right) => (left.id < right.id ? -1 : 1));
 }

@@ -1,29 +1,30 @@
-/** The child process that fuzzes one mutant. It takes a `Trial` as its argument, and prints a `TrialResult`. */
+/** The child process that fuzzes one mutant. It takes a `Trial` as its argument, and prints a `Step` on each line. */
+import fs from 'node:fs';
 import { register } from 'node:module';
 import { runStoppable } from '@barksim/fuzzer';
 import { runSeed } from '@barksim/sim-core';
-import type { Trial, TrialResult } from './trial.ts';
+import { scenarioOf, type Step, type Trial } from './trial.ts';
 
 /** The CPU time after which a seed counts as endless. The longest correct seeds take a small fraction of this. */
-const SEED_LIMIT_MILLIS = 20_000;
+const SEED_LIMIT_MILLIS = 10_000;
 
-const { scenario: name, mutant, firstSeed, seconds, maxSeeds }: Trial = JSON.parse(process.argv[2]!);
-if (mutant !== undefined) register('./apply-mutant.js', import.meta.url, { data: mutant });
+const trial: Trial = JSON.parse(process.argv[2]!);
+if (trial.mutant !== undefined) register('./apply-mutant.js', import.meta.url, { data: trial.mutant });
 
-const fingerprints: string[] = [];
-const failure = await findFailure().catch((error: unknown) => ({ property: 'exception', seen: String(error) }));
-console.log(JSON.stringify({ fingerprints, failure } satisfies TrialResult));
+for (let seed = trial.firstSeed; seed < trial.firstSeed + trial.maxSeeds && usedSeconds() < trial.seconds; seed += 1) {
+  const step = await run(seed).catch((error: unknown) => ({ property: 'an exception', seen: String(error) }));
+  // Write at once, because the next seed may run out of memory.
+  fs.writeSync(1, `${JSON.stringify(step)}\n`);
+  if (typeof step !== 'string') break;
+}
 
-async function findFailure(): Promise<TrialResult['failure']> {
-  const scenario = (await import('@barksim/scenarios')).findScenario(name)!;
-  while (fingerprints.length < maxSeeds && usedSeconds() < seconds) {
-    const ended = runStoppable(() => runSeed(scenario, String(firstSeed + fingerprints.length)), SEED_LIMIT_MILLIS);
-    if (ended.end !== 'done') return { property: 'endless run', seen: ended.message };
-    const [violation] = ended.result.violations;
-    if (violation !== undefined) return { property: violation.property, seen: violation.seen };
-    fingerprints.push(ended.result.fingerprint);
-  }
-  return undefined;
+async function run(seed: number): Promise<Step> {
+  const { findScenario } = await import('@barksim/scenarios');
+  const scenario = findScenario(scenarioOf(trial.system, seed))!;
+  const ended = runStoppable(() => runSeed(scenario, String(seed)), SEED_LIMIT_MILLIS);
+  if (ended.end !== 'done') return { property: 'the time limit', seen: ended.message };
+  const [violation] = ended.result.violations;
+  return violation === undefined ? ended.result.fingerprint : { property: violation.property, seen: violation.seen };
 }
 
 function usedSeconds(): number {

@@ -2,10 +2,10 @@
 import os from 'node:os';
 import { readJson } from '../saved-results.ts';
 import { fail, readArguments, refuse, reportError } from '../script.ts';
-import { HARMLESS_MUTANTS_FILE, listMutants, SYSTEMS, type Mutant, type System } from './catalog.ts';
+import { HARMLESS_MUTANTS_FILE, listMutants, SYSTEMS, type Mutant } from './catalog.ts';
 import { describeTrial, runTrial } from './trial.ts';
 
-const USAGE = `npm run mutants -- ${Object.keys(SYSTEMS).join('|')} [ID ...] [options]
+const USAGE = `npm run mutants -- ${SYSTEMS.join('|')} [ID ...] [options]
 Fuzzes a sample of mutants, or the ones you name. Fails if a mutant that is recorded as harmless gets caught.`;
 
 const { names, ...options } = readArguments(USAGE, {
@@ -15,19 +15,18 @@ const { names, ...options } = readArguments(USAGE, {
   seed: { default: 0, min: 0, describe: 'the first seed' },
   jobs: { default: os.availableParallelism(), describe: 'number of mutants to fuzz in parallel' },
 });
-const [system = '', ...ids] = names;
-if (!Object.hasOwn(SYSTEMS, system)) refuse(`name the system to mutate\nusage: ${USAGE}`);
+const [name, ...ids] = names;
+const system = SYSTEMS.find((each) => each === name) ?? refuse(`name the system to mutate\nusage: ${USAGE}`);
 
-const all = await listMutants(system as System);
+const all = await listMutants(system);
 const chosen = ids.length > 0 ? ids.map(findMutant) : sample();
 const harmless = readJson<Record<string, string>>(HARMLESS_MUTANTS_FILE);
-const { scenario } = SYSTEMS[system as System];
-const trial = { scenario, firstSeed: options.seed, maxSeeds: Number.MAX_SAFE_INTEGER, seconds: options.seconds };
-console.log(`Fuzzing ${chosen.length} of ${all.length} mutants with ${scenario}, for up to ${options.seconds} s each`);
+const trial = { system, firstSeed: options.seed, maxSeeds: Number.MAX_SAFE_INTEGER, seconds: options.seconds };
+console.log(`Fuzzing the original and ${chosen.length} of ${all.length} mutants, for up to ${options.seconds} s each`);
 
 const original = await runTrial(trial);
 if (original.failure !== undefined) {
-  fail(`Even without a mutant, seed ${options.seed + original.fingerprints.length} fails: ${original.failure.seen}`);
+  fail(`${original.failure.run} fails even without a mutant: ${original.failure.seen}`);
   process.exit();
 }
 const counts = { caught: 0, harmless: 0, unexplained: 0 };
@@ -42,7 +41,7 @@ async function work(): Promise<void> {
 async function fuzzMutant(mutant: Mutant): Promise<void> {
   const result = await runTrial({ ...trial, mutant });
   const reason = harmless[mutant.id];
-  const lines = [`${mutant.id} ${mutant.place}: ${mutant.change}`, describeTrial(result, original, options.seed)];
+  const lines = [`${mutant.id} ${mutant.place}: ${mutant.change}`, describeTrial(result, original)];
   if (reason !== undefined) lines.push(`recorded as harmless: ${reason}`);
   console.log(lines.join('\n  '));
   if (result.failure === undefined) counts[reason === undefined ? 'unexplained' : 'harmless'] += 1;
