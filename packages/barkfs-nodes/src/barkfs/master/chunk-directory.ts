@@ -17,7 +17,7 @@ import { isOneRack, type MasterRules } from './master-rules.ts';
 import { newCoordination, type ChunkCoordination, type KnownReplica, type Master } from './master-state.ts';
 
 /**
- * Records a replica's state as of `sentAt` on the server's clock. Returns false if the master has a newer report. A
+ * Records a replica's state as of `sentAt` on the server's clock. Does nothing if the master has a newer report. A
  * replica of an unknown chunk is recorded so that it can be deleted, which is safe because handles are never reused.
  */
 export function recordReplica(
@@ -25,21 +25,20 @@ export function recordReplica(
   server: NodeId,
   { handle, version, digest, corruptBlocks }: ReplicaReport,
   sentAt: Micros,
-): boolean {
+): void {
   const coordination = coordinationOf(master, handle);
   const known = findReplica(coordination, server);
   if (known === undefined) {
     coordination.replicas.push({ server, version, digest, corruptBlocks: corruptBlocks.slice(), knownAt: sentAt });
     master.leading.servers.get(server)!.chunks.add(handle);
   } else {
-    if (sentAt < known.knownAt) return false;
+    if (sentAt < known.knownAt) return;
     known.knownAt = sentAt;
     known.version = version;
     known.digest = digest;
     known.corruptBlocks = corruptBlocks.slice();
   }
   updateNeed(master, handle);
-  return true;
 }
 
 /** Removes and returns a replica that its server has deleted. Does nothing if the master has a newer report. */

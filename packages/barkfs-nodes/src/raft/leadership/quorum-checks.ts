@@ -22,7 +22,6 @@ export function stepsDownWithoutQuorum(core: RaftCore, state: RaftState, host: R
     return false;
   }
   host.probe.sometimes('raft/stepped-down-without-quorum');
-  state.heartbeatTimer = 0;
   becomeFollower(state, host);
   state.leader = NOBODY;
   return true;

@@ -60,20 +60,3 @@ export function formatConfiguration(configuration: Configuration): string {
   if (learnersNext.length > 0) text += ` learners_next=(${learnersNext.join(' ')})`;
   return autoLeave ? `${text} autoleave` : text;
 }
-
-export function isSameConfiguration(a: Configuration, b: Configuration): boolean {
-  return (
-    a === b ||
-    (isSameList(a.voters, b.voters) &&
-      isSameList(a.outgoing, b.outgoing) &&
-      isSameList(a.learners, b.learners) &&
-      isSameList(a.learnersNext, b.learnersNext) &&
-      a.autoLeave === b.autoLeave)
-  );
-}
-
-function isSameList(a: readonly NodeId[], b: readonly NodeId[]): boolean {
-  if (a.length !== b.length) return false;
-  for (let at = 0; at < a.length; at += 1) if (a[at] !== b[at]) return false;
-  return true;
-}

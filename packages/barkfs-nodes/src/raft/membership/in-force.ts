@@ -40,7 +40,6 @@ export function onConfigurationAppended(core: RaftCore, state: RaftState, entry:
 
 /** Handles the removal of all entries from `index` on. */
 export function onLogTruncated(core: RaftCore, state: RaftState, index: number): void {
-  if (state.configurationIndex < index) return;
   core.rules.rollBackConfigurations(state, index);
   updateConfiguration(core, state);
 }

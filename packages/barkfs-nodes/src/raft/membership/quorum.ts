@@ -6,9 +6,6 @@
 import type { NodeId } from '@barksim/authoring';
 import type { Configuration } from './configuration.ts';
 
-/** `pending` means that the result depends on votes that haven't arrived yet. */
-export type VoteResult = 'won' | 'lost' | 'pending';
-
 /** Returns the size of a majority. */
 export function quorumSize(voterCount: number): number {
   return (voterCount >> 1) + 1;
@@ -40,26 +37,15 @@ export function jointIndex(configuration: Configuration, matchIndex: readonly nu
   return Math.min(incoming, majorityIndex(configuration.outgoing, matchIndex));
 }
 
-/** Returns the result of an election. Votes are true, false, or undefined if missing. */
-export function majorityVote(voters: readonly NodeId[], votes: readonly (boolean | undefined)[]): VoteResult {
+/** Whether `votes`, which is indexed by node id, is true for a majority of `voters`. */
+export function hasMajority(voters: readonly NodeId[], votes: readonly boolean[]): boolean {
   const count = voters.length;
-  if (count === 0) return 'won';
-  const needed = quorumSize(count);
   let granted = 0;
-  let refused = 0;
-  for (let at = 0; at < count; at += 1) {
-    const vote = votes[voters[at]!];
-    if (vote === true) granted += 1;
-    else if (vote === false) refused += 1;
-  }
-  if (granted >= needed) return 'won';
-  return count - refused >= needed ? 'pending' : 'lost';
+  for (let at = 0; at < count; at += 1) if (votes[voters[at]!]) granted += 1;
+  return count === 0 || granted >= quorumSize(count);
 }
 
-/** Returns the result of an election. A joint configuration needs majorities of both the old and new voters. */
-export function jointVote(configuration: Configuration, votes: readonly (boolean | undefined)[]): VoteResult {
-  const incoming = majorityVote(configuration.voters, votes);
-  const outgoing = majorityVote(configuration.outgoing, votes);
-  if (incoming === outgoing) return incoming;
-  return incoming === 'lost' || outgoing === 'lost' ? 'lost' : 'pending';
+/** Like `hasMajority`. A joint configuration needs majorities of both the old and new voters. */
+export function hasJointMajority({ voters, outgoing }: Configuration, votes: readonly boolean[]): boolean {
+  return hasMajority(voters, votes) && hasMajority(outgoing, votes);
 }

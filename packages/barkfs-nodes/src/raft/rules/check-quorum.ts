@@ -1,6 +1,6 @@
 /** The rules for CheckQuorum (dissertation 4.2.3 and 6.2), as pure functions. */
 import type { Micros } from '@barksim/authoring';
-import { jointVote } from '../membership/quorum.ts';
+import { hasJointMajority } from '../membership/quorum.ts';
 import type { RaftState } from '../state.ts';
 
 /**
@@ -17,5 +17,5 @@ export function hearsLeader(state: RaftState, nowMicros: Micros): boolean {
 
 /** Whether the leader has heard from a quorum since the last check, itself included (dissertation 6.2). */
 export function hasQuorumContact(state: RaftState): boolean {
-  return jointVote(state.configuration, state.contacts) === 'won';
+  return hasJointMajority(state.configuration, state.contacts);
 }

@@ -7,7 +7,7 @@ import { lastLogIndex, lastLogTerm } from '../log.ts';
 import type { Vote } from '../messages.ts';
 import { NOBODY } from '../messages.ts';
 import type { RaftOptions } from '../options.ts';
-import { jointVote } from '../membership/quorum.ts';
+import { hasJointMajority } from '../membership/quorum.ts';
 import type { RaftState } from '../state.ts';
 
 export function isStaleTerm(state: RaftState, term: number): boolean {
@@ -53,5 +53,5 @@ export function recordVote(state: RaftState, voter: NodeId): void {
 
 /** Whether a majority of the voters has voted for the node (§5.2). */
 export function isElected(state: RaftState): boolean {
-  return jointVote(state.configuration, state.votes) === 'won';
+  return hasJointMajority(state.configuration, state.votes);
 }

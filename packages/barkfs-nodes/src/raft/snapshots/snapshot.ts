@@ -82,7 +82,9 @@ function finishInstall(core: RaftCore, state: RaftState, awaited: AwaitedInstall
     // The node may have started an election in the meantime, but the snapshot's configuration may not include it
     // (dissertation 4.2.2).
     if (state.role !== 'leader' && !core.rules.mayStartElection(state)) becomeFollower(state, host);
-  } else if (snapshot.lastIndex > state.snapshotIndex) state.snapshotIndex = snapshot.lastIndex;
+  } else {
+    state.snapshotIndex = snapshot.lastIndex;
+  }
   host.probe.sometimes('raft/installed-when-durable');
   if (term === state.currentTerm) replyToSnapshot(state, snapshot.lastIndex, memberSession, leader, host);
 }

@@ -2,12 +2,9 @@
 import { expect } from 'vitest';
 import { votersOnly } from '../../../src/raft/membership/configuration.ts';
 import type { Configuration } from '../../../src/raft/membership/configuration.ts';
-import type { VoteResult } from '../../../src/raft/membership/quorum.ts';
-import { jointIndex, jointVote, majorityIndex, majorityVote } from '../../../src/raft/membership/quorum.ts';
+import { hasJointMajority, jointIndex, majorityIndex } from '../../../src/raft/membership/quorum.ts';
 import type { Command } from './datadriven.ts';
 import { testFilesOfEtcd } from './datadriven.ts';
-
-const VERDICTS: Record<VoteResult, string> = { won: 'VoteWon', lost: 'VoteLost', pending: 'VotePending' };
 
 function run(command: Command): string {
   const voters = idsOf(command, 'cfg');
@@ -16,9 +13,14 @@ function run(command: Command): string {
   const configuration: Configuration = { ...votersOnly(voters), outgoing: votersOnly(outgoing).voters };
   const ids = [...new Set([...voters, ...outgoing])];
   if (command.name === 'vote') {
-    const votes: (boolean | undefined)[] = [];
-    ids.forEach((id, at) => (votes[id] = { y: true, n: false }[command.args.get('votes')![at]!]));
-    return VERDICTS[isJointCase ? jointVote(configuration, votes) : majorityVote(configuration.voters, votes)];
+    // Our nodes never give up on an election early. It's lost if even the missing votes couldn't win it.
+    const isWonWith = (...ballots: string[]): boolean => {
+      const votes: boolean[] = [];
+      ids.forEach((id, at) => (votes[id] = ballots.includes(command.args.get('votes')![at]!)));
+      return hasJointMajority(configuration, votes);
+    };
+    if (isWonWith('y')) return 'VoteWon';
+    return isWonWith('y', '_') ? 'VotePending' : 'VoteLost';
   }
   expect(command.name).toBe('committed');
   const texts = command.args.get('idx') ?? [];

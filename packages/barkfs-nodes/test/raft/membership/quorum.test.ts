@@ -4,12 +4,18 @@ import type { ChangeStep } from '../../../src/raft/membership/change.ts';
 import { changeSimply, enterJoint, leaveJoint, votersThatDiffer } from '../../../src/raft/membership/change.ts';
 import type { Configuration } from '../../../src/raft/membership/configuration.ts';
 import { EMPTY_CONFIGURATION, isVoter, membersOf, votersOnly } from '../../../src/raft/membership/configuration.ts';
-import { jointIndex, jointVote, majorityIndex, majorityVote, quorumSize } from '../../../src/raft/membership/quorum.ts';
+import {
+  hasJointMajority,
+  hasMajority,
+  jointIndex,
+  majorityIndex,
+  quorumSize,
+} from '../../../src/raft/membership/quorum.ts';
 
 const NODES = 7;
 const voters = fc.uniqueArray(fc.integer({ min: 0, max: NODES - 1 }), { minLength: 1 });
 const indices = fc.array(fc.integer({ min: 0, max: 5 }), { minLength: NODES, maxLength: NODES });
-const votes = fc.array(fc.constantFrom(true, false, undefined), { minLength: NODES, maxLength: NODES });
+const votes = fc.array(fc.boolean(), { minLength: NODES, maxLength: NODES });
 const step: fc.Arbitrary<ChangeStep> = fc.record({
   kind: fc.constantFrom('add-voter', 'add-learner', 'remove', 'update'),
   node: fc.integer({ min: 0, max: NODES - 1 }),
@@ -35,26 +41,21 @@ describe('majorities (§5.3)', () => {
     );
   });
 
-  it('win an election, which is lost once no majority is possible', () => {
+  it('win an election', () => {
     fc.assert(
       fc.property(voters, votes, (nodes, ballots) => {
-        const granted = nodes.filter((node) => ballots[node] === true).length;
-        const possible = nodes.filter((node) => ballots[node] !== false).length;
-        const needed = quorumSize(nodes.length);
-        let expected = 'lost';
-        if (granted >= needed) expected = 'won';
-        else if (possible >= needed) expected = 'pending';
-        expect(majorityVote(nodes, ballots)).toBe(expected);
-        expect(jointVote(votersOnly(nodes), ballots)).toBe(expected);
+        const isWon = nodes.filter((node) => ballots[node]).length > nodes.length / 2;
+        expect(hasMajority(nodes, ballots)).toBe(isWon);
+        expect(hasJointMajority(votersOnly(nodes), ballots)).toBe(isWon);
       }),
     );
   });
 
   it('of both sets are needed in a joint configuration', () => {
     const joint: Configuration = { ...votersOnly([0, 1, 2]), outgoing: [2, 3, 4] };
-    expect(jointVote(joint, [true, true])).toBe('pending');
-    expect(jointVote(joint, [true, true, undefined, false, false])).toBe('lost');
-    expect(jointVote(joint, [true, false, true, true, false])).toBe('won');
+    expect(hasJointMajority(joint, [true, true, false, false, false])).toBe(false);
+    expect(hasJointMajority(joint, [false, false, false, true, true])).toBe(false);
+    expect(hasJointMajority(joint, [true, false, true, true, false])).toBe(true);
   });
 });
 

@@ -8,7 +8,7 @@ import {
   lastLogIndex,
   leaveJoint,
   majorityIndex,
-  majorityVote,
+  hasMajority,
   membersOf,
   NOBODY,
   termAt,
@@ -198,7 +198,7 @@ export const membershipBugs: readonly PlantedRaftBug[] = [
     source: 'a textbook mutation of dissertation 4.3',
     expectedProperties: ['raft/elected-by-quorum', 'raft/election-safety', PRE_ELECTED],
     needs: ['membership'],
-    rules: { isElected: (state) => majorityVote(state.configuration.voters, state.votes) === 'won' },
+    rules: { isElected: (state) => hasMajority(state.configuration.voters, state.votes) },
   }),
   raftBug({
     id: 'M21',

@@ -6,8 +6,8 @@
 import type { NodeId } from '@barksim/authoring';
 import {
   CONFIGURATION,
+  formatConfiguration,
   isJoint,
-  isSameConfiguration,
   isVoter,
   lastLogIndex,
   lastLogTerm,
@@ -369,4 +369,8 @@ function findStepError(before: Configuration, after: Configuration): string | un
   }
   const count = votersThatDiffer(before.voters, after.voters);
   return count <= 1 ? undefined : `${count} voters differ`;
+}
+
+function isSameConfiguration(one: Configuration, other: Configuration): boolean {
+  return one === other || formatConfiguration(one) === formatConfiguration(other);
 }
