@@ -49,6 +49,14 @@ function torn(scripted: ScriptedCluster): ScriptedCluster {
   return scripted;
 }
 
+/** The other two nodes agree, while the second one is down. */
+function withoutSecond(scripted: ScriptedCluster, { isRestarting }: { isRestarting: boolean }): ScriptedCluster {
+  scripted.commit().change(2, { term: 1, log: entries(1, 1), commitIndex: 2 });
+  scripted.down.add(1);
+  if (isRestarting) scripted.restarting.add(1);
+  return scripted;
+}
+
 function ended(scripted: ScriptedCluster): ScriptedCluster {
   scripted.world.nowMicros = 200;
   scripted.observer.atTheEnd!();
@@ -337,6 +345,7 @@ const VIOLATIONS: readonly (readonly [RaftProperty, string, () => ScriptedCluste
   ['raft/losses-have-cause', 'the disk had no fault', () => cluster().restart(0, { hasLostData: true })],
   ['raft/recovery', 'there is no leader', () => ended(cluster())],
   ['raft/recovery', 'a follower stays behind', () => ended(cluster().commit().change(1, { commitIndex: 2 }))],
+  ['raft/recovery', 'a member keeps stopping', () => ended(withoutSecond(cluster(), { isRestarting: true }))],
 ];
 
 describe('the kit reports', () => {
@@ -372,6 +381,11 @@ const CORRECT: readonly (readonly [string, () => ScriptedCluster])[] = [
           .change(1, { commitIndex: 2 })
           .change(2, { term: 1, log: entries(1, 1), commitIndex: 2 }),
       ),
+  ],
+  ['a member that a fault keeps down', () => ended(withoutSecond(cluster(), { isRestarting: false }))],
+  [
+    'a member that keeps stopping after its disk was damaged',
+    () => ended(wiped(withoutSecond(cluster(), { isRestarting: true }))),
   ],
   [
     'a candidate that asks for votes while storing its term',

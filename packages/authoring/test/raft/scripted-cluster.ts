@@ -31,10 +31,13 @@ export class ScriptedCluster {
   readonly disks: Stored[];
   readonly violations: string[] = [];
   readonly down = new Set<number>();
+  /** The nodes in `down` that stopped by themselves. */
+  readonly restarting = new Set<number>();
   readonly world = {
     nameOf: (node: number) => `n${node + 1}`,
     stateOf: (node: number) => this.views[node],
     isUp: (node: number) => !this.down.has(node),
+    isRestarting: (node: number) => this.restarting.has(node),
     bootCountOf: (node: number) => this.#boots[node],
     durableDiskOf: (node: number) => ({ readCell: () => this.disks[node] }),
     monotonicClockOf: () => 0,

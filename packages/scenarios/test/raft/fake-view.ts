@@ -209,6 +209,10 @@ class FakeView implements WorldView {
     return this.#cluster.timerDelayedAtMicros;
   }
 
+  isRestarting(): boolean {
+    return false;
+  }
+
   isInterrupted(): boolean {
     return false;
   }

@@ -49,6 +49,11 @@ export class View implements WorldView {
     return this.#node(node).isInterrupted;
   }
 
+  isRestarting(node: NodeId): boolean {
+    const { isRestarting, downCount } = this.#node(node);
+    return isRestarting && downCount === 1;
+  }
+
   isLost(node: NodeId): boolean {
     return this.#node(node).isLost;
   }

@@ -22,12 +22,18 @@ function isHealthy(run: WatchedRun, node: number): boolean {
   return isKnown && !hasLostData && run.isUp(node);
 }
 
+/** Whether a node that is down has to come back. Only a damaged disk excuses one that stops after every restart. */
+function isExpectedBack(run: WatchedRun, node: number): boolean {
+  return run.world.isRestarting(run.reader.firstId + node) && !run.hadDiskFault(node);
+}
+
 function hasAllMembers(run: WatchedRun, leader: KnownNode): boolean {
   const { nodes, recoveryIndex } = run.memory;
   // A new leader might not learn what is committed until the next client request (§8).
   const goal = Math.min(recoveryIndex!, leader.commitIndex ?? -1);
   return nodes.every((known, node) => {
-    if (!has(allOf(leader.members), node) || !run.isUp(node) || known.hasLostData) return true;
+    if (!has(allOf(leader.members), node) || known.hasLostData) return true;
+    if (!run.isUp(node)) return !isExpectedBack(run, node);
     const index = known.lastApplied ?? known.commitIndex ?? -1;
     return known.isKnown && known.term === leader.term && known.role !== 'candidate' && index >= goal;
   });
@@ -46,7 +52,7 @@ export function canRecover(run: WatchedRun): boolean {
     if (family === 'clocks') return isEndless && (definition!.impairs?.(fault).length ?? 0) > 0;
     return isEndless && (family !== 'processes' || fault.kind === 'pause');
   });
-  const usable = run.nodesWhere((known, node) => run.isUp(node) && !known.hasLostData);
+  const usable = run.nodesWhere((known, node) => (run.isUp(node) || isExpectedBack(run, node)) && !known.hasLostData);
   // A node that is waiting to be added might not have a configuration yet.
   const hasQuorum = ({ members }: KnownNode): boolean => members.voters === 0 || isQuorum(usable, members);
   return !isCutOff && run.memory.nodes.every((known, node) => !run.isUp(node) || hasQuorum(known));
@@ -55,6 +61,7 @@ export function canRecover(run: WatchedRun): boolean {
 export function describeNodes(run: WatchedRun): string {
   const { nodes } = run.memory;
   const states = nodes.map(({ isKnown, role, term, commitIndex }, node) => {
+    if (isExpectedBack(run, node)) return `${run.name(node)} keeps stopping and restarting`;
     if (!run.isUp(node) || !isKnown) return `${run.name(node)} ${run.isUp(node) ? 'has no view' : 'is down'}`;
     const commit = commitIndex === undefined ? '' : ` with commit index ${commitIndex}`;
     return `${run.name(node)} is ${role} of term ${term}${commit}`;

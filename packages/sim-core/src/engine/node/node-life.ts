@@ -144,6 +144,7 @@ export function endProgram(node: SimNode, world: World, reason: ProgramEnd): voi
   // A stop after a disk error is part of the fault, so it's over when the faults are.
   const leftMicros = world.quietFromMicros - world.nowMicros;
   const delay = !isExit && leftMicros >= 0 ? Math.min(usualDelay, Math.max(1, leftMicros)) : usualDelay;
+  node.isRestarting = true;
   world.queue.push(world.nowMicros + delay, tie, RESTART, node.id, 0, 0, 0, undefined);
 }
 
