@@ -44,7 +44,7 @@ export const HARMLESS_BUGS: readonly { readonly bugs: readonly string[]; readonl
     reason: 'A leadership transfer is delayed or never happens.',
   },
   {
-    bugs: ['E34', 'R29', 'R33', 'R37', 'R38', 'R40', 'R60', 'F20', 'N13', 'N18', 'N20'],
+    bugs: ['E34', 'R29', 'R33', 'R37', 'R38', 'R40', 'R60', 'F20', 'F23', 'N13', 'N18', 'N20'],
     reason: 'A follower receives entries late or not at all, but still only accepts entries that match its log.',
   },
   {

@@ -121,6 +121,7 @@ export const raftSwarm: Scenario = defineScenario({
       'raft/transfer-completed',
       'raft/transfer-aborted',
       'raft/retired-without-disk',
+      'raft/torn-tail-dropped',
       'raft/damaged-log-dropped',
       'raft/entries-lost',
       'raft/log-repaired',

@@ -1,11 +1,19 @@
 /**
- * Checks that, once faults have stopped, there is no livelock, the leader is stable, membership changes complete and
- * logs stay short. None of this is guaranteed while faults are active.
+ * Checks that, once faults have stopped, there is no livelock, the leader is stable, all members rejoin, membership
+ * changes complete and logs stay short. None of this is guaranteed while faults are active.
  */
 import { formatMicros, type Micros, type NodeId } from '@barksim/authoring';
 import { isJoint, type RaftMessage, type RaftState } from '@barksim/barkfs-nodes/raft';
+import { hasCorruptCell, hasLostDisk } from './observed/disk-state.ts';
 import type { RaftEvent, RaftRun } from './observed/raft-event.ts';
-import { BOUNDED_GROWTH, JOINT_LEFT, NO_LIVELOCK, RECONFIGURATION_COMPLETES, STABLE_LEADER } from './property-names.ts';
+import {
+  BOUNDED_GROWTH,
+  JOINT_LEFT,
+  MEMBERS_REJOIN,
+  NO_LIVELOCK,
+  RECONFIGURATION_COMPLETES,
+  STABLE_LEADER,
+} from './property-names.ts';
 
 /**
  * A follower is considered livelocked once it has rejected this many AppendEntries in a row, or been sent this many
@@ -31,6 +39,7 @@ export interface SnapshotProgress {
 export function checkNoLivelock(run: RaftRun, from: NodeId, to: NodeId, message: RaftMessage): void {
   switch (message.type) {
     case 'append-reply':
+      run.memory.hasAccepted[from] ||= message.success;
       if (message.success) onAccepted(run, from);
       else onRejected(run, from, to, message.term);
       break;
@@ -62,6 +71,7 @@ function onChunkReply(run: RaftRun, node: NodeId, term: number, offset: number):
   if (offset <= (term === progress.term ? progress.offset : 0)) return;
   progress.term = term;
   progress.offset = offset;
+  run.memory.hasAccepted[node] = true;
   onAccepted(run, node);
 }
 
@@ -112,15 +122,26 @@ function latestLeaderTerm({ options, view }: RaftRun, except: NodeId): number {
   return term;
 }
 
-/** Checks membership changes and log lengths. `quietIndex` is the highest committed index when faults stopped. */
+/** Checks the members and their log lengths. `quietIndex` is the highest committed index when faults stopped. */
 export function checkFinalLiveness(run: RaftRun, quietIndex: number): void {
   const { options, view } = run;
   for (let node = 0; node < options.clusterSize; node += 1) {
     if (!view.isUp(node)) continue;
     const state: RaftState = view.stateOf(node);
-    if (state.role === 'leader') checkMembershipChange(run, node, state, quietIndex);
     checkLogLength(run, node, state);
+    if (state.role !== 'leader') continue;
+    checkMembershipChange(run, node, state, quietIndex);
+    // A deposed leader's members may be outdated, and a new member may not have had time to reply.
+    const isSettled = state.commitIndex > quietIndex && state.configurationIndex <= quietIndex;
+    if (isSettled) for (const peer of state.peers) checkRejoined(run, peer);
   }
+}
+
+function checkRejoined({ view, memory, report }: RaftRun, node: NodeId): void {
+  const isStuck = view.isUp(node) ? !memory.hasAccepted[node] : view.isRestarting(node);
+  if (!isStuck || hasLostDisk(view, node) || hasCorruptCell(view, node)) return;
+  const seen = view.isUp(node) ? 'it has accepted no entries' : 'it stops again after every restart';
+  report.violation(MEMBERS_REJOIN, `${view.nameOf(node)} rejoins the cluster once faults have stopped`, seen, [node]);
 }
 
 function checkMembershipChange({ view, report }: RaftRun, leader: NodeId, state: RaftState, quietIndex: number): void {

@@ -107,6 +107,11 @@ export const ACKNOWLEDGED_NOT_REFUSED = 'raft/L2-acknowledged-not-refused';
  * A node that lost entries rejoins elections once it has all committed entries (Protocol-Aware Recovery, FAST 2018).
  */
 export const REPAIRS_END = 'raft/L2-repairs-end';
+/**
+ * Once faults have stopped, every member boots and accepts entries again, even if its log was damaged. Only a lost disk
+ * or corrupt metadata keeps it out (Protocol-Aware Recovery, FAST 2018).
+ */
+export const MEMBERS_REJOIN = 'raft/L2-members-rejoin';
 /** A leader continues a snapshot transfer at the offset that the follower requested (chapter 5.1). */
 export const TRANSFER_FOLLOWS_ANSWERS = 'raft/L2-transfer-follows-answers';
 /** A leader resumes AppendEntries once the follower installs a snapshot that covers all compacted entries (§7). */

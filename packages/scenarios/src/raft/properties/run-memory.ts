@@ -72,6 +72,8 @@ export function newRunMemory({ clusterSize, spareCount, sessions }: ExtensionOpt
     rejections: perNode<Repetition>(() => ({ count: 0, sinceMicros: 0 })),
     snapshots: perNode<Repetition>(() => ({ count: 0, sinceMicros: 0 })),
     snapshotProgress: perNode<SnapshotProgress>(() => ({ term: 0, offset: 0 })),
+    /** Whether each node has accepted entries since faults stopped, or is working through a chunked snapshot. */
+    hasAccepted: perNode(() => false),
     catchUps: perNode<CatchUp>(() => ({ term: 0, fromIndex: 0, messages: 0 })),
     /** The term of the leader that is expected to stay in power, or -1. */
     stableTerm: -1,

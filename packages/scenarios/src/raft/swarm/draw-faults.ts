@@ -33,7 +33,7 @@ const EXCEPTIONS: SwarmExceptions = {
   'sync-lies': false,
   'misdirected-write': false,
   'call-fault': {},
-  'bit-rot': { frequency: 'often', draw: drawRotInCellOrLog },
+  'bit-rot': { frequency: 'often', draw: drawRotInLog },
   'misdirected-read': { draw: drawMisdirectedCells },
 };
 
@@ -46,6 +46,8 @@ export function drawFaults(streams: RandomStreams, settings: RaftSettings): Faul
   const { clusterSize, electionTimeoutMinMicros, electionTimeoutMaxMicros, readMode } = settings.raft;
   const unordered = unorderedServersOf(settings);
   const hasCapacity = settings.capacity !== undefined;
+  // A node can't boot while one of its cells is corrupt, which would keep it from repairing its log.
+  const hitsCells = streams.stream('plan/rot').chance(400_000);
   return drawSwarmFaults(streams, {
     nodeCount: clusterSize + settings.clientCount,
     servers: serversOf(settings),
@@ -57,6 +59,7 @@ export function drawFaults(streams: RandomStreams, settings: RaftSettings): Faul
     hasCapacity,
     exceptions: {
       ...EXCEPTIONS,
+      ...(hitsCells && { 'bit-rot': { frequency: 'often', draw: drawRotInCell } }),
       'slow-node': { frequency: hasCapacity ? 'often' : 'rarely' },
       'sync-fails': unordered.length > 0 && { frequency: 'often', servers: unordered },
     },
@@ -70,7 +73,7 @@ export function withRaftSurvivors(streams: RandomStreams, plan: Plan<RaftSetting
 }
 
 /** Returns the minority of servers whose writes may become durable out of order, if the cluster tolerates that. */
-function unorderedServersOf(settings: RaftSettings): number[] {
+export function unorderedServersOf(settings: RaftSettings): number[] {
   const { raft, operators } = settings;
   const isTolerated = raft.awaitsDurableSnapshots && operators.length === 0;
   return isTolerated ? serversOf(settings).slice(0, (raft.clusterSize - 1) >> 1) : [];
@@ -102,23 +105,18 @@ function serversOf({ raft }: RaftSettings): number[] {
   return Array.from({ length: raft.clusterSize }, (_, node) => node);
 }
 
-/** Corrupts Raft metadata or a log entry. For an entry, also restarts the node, which only reads its log at boot. */
-function drawRotInCellOrLog(drawing: FaultDrawing, drawDefault: Parameters<DrawFaults>[1]): readonly Fault[] {
-  const { random, cluster, at, until } = drawing;
-  if (random.chance(600_000))
-    return drawDefault(drawing).map((fault) => ('failsReads' in fault ? fault : { ...fault, cellPrefix: 'raft/' }));
+/** Corrupts Raft metadata, such as the term or the snapshot. */
+function drawRotInCell(drawing: FaultDrawing, drawDefault: Parameters<DrawFaults>[1]): readonly Fault[] {
+  return drawDefault(drawing).map((fault) => ('failsReads' in fault ? fault : { ...fault, cellPrefix: 'raft/' }));
+}
+
+/** Corrupts a log entry permanently, and restarts the node, which only reads its log at boot. */
+function drawRotInLog({ random, cluster, at, until }: FaultDrawing): readonly Fault[] {
   const node = random.pick(cluster.servers);
   const crashesAt = Math.min(random.int(at, until - 1), cluster.endMicros - 2);
   const bootsAt = Math.min(crashesAt + random.int(1, 300 * MILLISECOND), cluster.endMicros - 1);
   return [
-    {
-      kind: 'bit-rot',
-      node,
-      logPrefix: ENTRIES_LOG,
-      hitsEnd: random.chance(500_000),
-      at,
-      until: Math.max(until, bootsAt + 1),
-    },
+    { kind: 'bit-rot', node, logPrefix: ENTRIES_LOG, hitsEnd: random.chance(500_000), at },
     { kind: 'crash', nodes: [node], at: crashesAt, until: bootsAt },
   ];
 }

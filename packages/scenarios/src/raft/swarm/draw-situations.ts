@@ -1,12 +1,15 @@
-/** Picks ready-made fault sequences: those from `raftSituations`, plus client restarts and lost disks. */
-import { MILLISECOND, type Fault, type NodeId, type RandomStream } from '@barksim/authoring';
+/** Picks ready-made fault sequences: those from `raftSituations`, plus client restarts, lost disks and torn writes. */
+import { MILLISECOND, SECOND, type Fault, type NodeId, type RandomStream } from '@barksim/authoring';
 import { drawSeries, pickSituations, type RandomStreams, type Situation } from '@barksim/authoring/protocols';
 import { raftSituations } from '@barksim/authoring/raft';
+import { ENTRIES_LOG } from '@barksim/barkfs-nodes/raft';
 import { FAULTS_END_MICROS, type RaftSettings } from '../settings.ts';
+import { unorderedServersOf } from './draw-faults.ts';
 
 const EXTENSION_SITUATIONS: readonly Situation<RaftSettings>[] = [
   { name: 'client-restarts', ppm: 200_000, draw: drawClientRestarts },
   { name: 'lost-disks', ppm: 200_000, draw: drawLostDisk },
+  { name: 'torn-writes', ppm: 300_000, draw: drawTornWrites },
 ];
 
 /** The fault sequences that `withSwarmRate` doesn't make rarer. They are short, and many bugs need a leader change. */
@@ -55,4 +58,21 @@ function drawLostDisk(random: RandomStream, { operators }: RaftSettings): Fault[
   const at = atMicros + random.int(-50, 100) * MILLISECOND;
   const until = Math.min(at + random.int(5, 300) * MILLISECOND, FAULTS_END_MICROS);
   return [{ kind: 'wipe-disk', nodes: [aims[0]!.node as NodeId], at, until }];
+}
+
+/** Cuts a server's power a few times while it appends to its log. A crash at a random time rarely tears a record. */
+function drawTornWrites(random: RandomStream, settings: RaftSettings): Fault[] {
+  const servers = unorderedServersOf(settings);
+  if (servers.length === 0) return [];
+  const nodes = [random.pick(servers)];
+  const crash = { action: 'crash', call: `append ${ENTRIES_LOG}`, survives: 'unordered' } as const;
+  const times = {
+    first: [300, 1_000, MILLISECOND],
+    length: [300, 600, MILLISECOND],
+    gap: [100, 1_000, MILLISECOND],
+    endMicros: FAULTS_END_MICROS - SECOND,
+  } as const;
+  return drawSeries(random, times, (window) => [
+    { kind: 'call-fault', nodes, ...crash, durationMicros: random.int(1, 300 * MILLISECOND), ...window },
+  ]);
 }

@@ -1,5 +1,5 @@
 /** Known bugs in what a node persists, and in how it recovers from disk failures. */
-import { wrapHost } from '@barksim/authoring/protocols';
+import { DiskError, wrapHost } from '@barksim/authoring/protocols';
 import { correctRaftRules, NOBODY, type LogEntry } from '@barksim/barkfs-nodes/raft';
 import { override } from '../../override.ts';
 import { afterBoot, sendsEarly, withHost } from '../../wrappers.ts';
@@ -8,7 +8,9 @@ import {
   COMPACTS_WHAT_IS_COVERED,
   CONFIGURATION_SAFETY,
   CORE_CONVERGES,
+  LEADER_ELECTED,
   LOST_DISK_STAYS_OUT,
+  MEMBERS_REJOIN,
   NO_LIVELOCK,
   PRE_VOTE_TERM_DURABLE,
   PROGRESS,
@@ -218,7 +220,14 @@ export const durabilityBugs: readonly PlantedRaftBug[] = [
     id: 'F20',
     summary: 'a follower that lost acknowledged entries sends a refusal, which the leader ignores as outdated',
     source: 'a real bug in our Raft; PAR, FAST 2018',
-    expectedProperties: [ACKNOWLEDGED_NOT_REFUSED, NO_LIVELOCK, 'raft/recovery', PROGRESS, CORE_CONVERGES],
+    expectedProperties: [
+      ACKNOWLEDGED_NOT_REFUSED,
+      NO_LIVELOCK,
+      MEMBERS_REJOIN,
+      'raft/recovery',
+      PROGRESS,
+      CORE_CONVERGES,
+    ],
     needs: ['disk', 'crash'],
     rules: { hasLostEntries: () => false },
   }),
@@ -229,5 +238,18 @@ export const durabilityBugs: readonly PlantedRaftBug[] = [
     expectedProperties: [REPAIRS_END],
     needs: ['disk', 'crash'],
     rules: { isRepaired: (state) => state.commitIndex >= state.repairIndex },
+  }),
+  raftBug({
+    id: 'F23',
+    summary: 'a node refuses to boot if its last record is torn',
+    source: 'a mechanical mutant that survived',
+    expectedProperties: [MEMBERS_REJOIN, LEADER_ELECTED, PROGRESS, CORE_CONVERGES],
+    needs: ['disk', 'crash'],
+    rules: {
+      repairIndexFor(firstUnreadable, lastComplete) {
+        if (lastComplete < firstUnreadable) throw new DiskError('ETORN', 'read', `record ${firstUnreadable}`);
+        return lastComplete;
+      },
+    },
   }),
 ];

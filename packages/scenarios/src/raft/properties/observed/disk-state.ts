@@ -47,6 +47,12 @@ export function hasLostDisk(view: WorldView, node: NodeId): boolean {
   return view.durableDiskOf(node).readCell(IDENTITY_CELL) === undefined;
 }
 
+/** Whether the node's term, snapshot or other metadata is unreadable. Such a node refuses to boot. */
+export function hasCorruptCell(view: WorldView, node: NodeId): boolean {
+  const disk = view.durableDiskOf(node);
+  return disk.cellNames().some((name) => disk.readCell(name) === undefined);
+}
+
 /** Whether any node has lost its disk or is repairing its log. */
 export function hasLostDisks(view: WorldView, clusterSize: number): boolean {
   for (let node = 0; node < clusterSize; node += 1) {
