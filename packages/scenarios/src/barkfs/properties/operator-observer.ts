@@ -185,7 +185,7 @@ function onVerifyResult(context: Context, server: NodeId, { replicasLeft, corrup
   if (isStart || !state.verifications.has(server))
     state.verifications.set(server, {
       startedAtMicros: view.nowMicros,
-      unnoticed: isStart ? unnoticedCorruption(context, server) : [],
+      unnoticed: isStart ? corruptReplicasOn(context, server, 'unnoticed') : [],
     });
   const { startedAtMicros, unnoticed } = state.verifications.get(server)!;
   const name = view.nameOf(server);
@@ -197,10 +197,13 @@ function onVerifyResult(context: Context, server: NodeId, { replicasLeft, corrup
     if (view.nowMicros - startedAtMicros < VERIFICATION_BOUND_MICROS || mayBeDelayed(view, server)) return;
     const expected = `a healthy server finishes verification within ${VERIFICATION_BOUND_MICROS / SECOND} s`;
     report.violation(REQUESTS_ANSWERED, expected, `${name} has ${replicasLeft} replicas left`, [server]);
-  } else if (unnoticedCorruption(context, server).some((replica) => unnoticed.includes(replica))) {
-    const expected = 'verification finds every replica that was corrupt when it started';
-    report.violation(CORRUPTION_FOUND, expected, `${name} missed one`, [server]);
+    return;
   }
+  const countOld = (sort: Corruption): number =>
+    corruptReplicasOn(context, server, sort).filter((replica) => unnoticed.includes(replica)).length;
+  if (countOld('unnoticed') === 0 && countOld('marked') <= corruptReplicas) return;
+  const expected = 'verification reports every replica that was corrupt when it started';
+  report.violation(CORRUPTION_FOUND, expected, `${name} missed one`, [server]);
 }
 
 /** Whether a fault may have hit the server's process or disk. A fault that targets a role could hit any server. */
@@ -212,10 +215,14 @@ function mayBeDelayed(view: WorldView, server: NodeId): boolean {
   );
 }
 
-function unnoticedCorruption({ view, options }: Context, server: NodeId): number[] {
+/** Whether a server has marked a corrupt replica as such. */
+type Corruption = 'marked' | 'unnoticed';
+
+/** Returns the digests of the replicas whose data doesn't match their checksums. */
+function corruptReplicasOn({ view, options }: Context, server: NodeId, sort: Corruption): number[] {
   const { replicas }: ChunkServerState = view.stateOf(server);
   return Array.from(replicas.values()).flatMap((replica) => {
-    const stored = isCorrupt(replica) ? undefined : readReplica(view, server, replica.handle);
+    const stored = isCorrupt(replica) === (sort === 'marked') ? readReplica(view, server, replica.handle) : undefined;
     return stored === undefined || isIntact(stored, options) ? [] : [digest([stored.file, stored.data])];
   });
 }

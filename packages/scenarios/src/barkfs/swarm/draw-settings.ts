@@ -101,6 +101,7 @@ function drawWorkload(random: RandomStream, client: number, chunkBytes: number):
     writeSpanChunks: random.int(1, 3),
     pauseMinMicros: 1 * MILLISECOND,
     pauseMaxMicros,
+    badPathPpm: random.pick([0, 0, 100_000]),
     stopAtMicros: WORKLOAD_STOPS_MICROS,
     lastOperations: lastOperations(client, chunkBytes, '/log-a'),
   };

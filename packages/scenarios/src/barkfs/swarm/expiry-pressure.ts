@@ -8,10 +8,13 @@ import { QUIET_FROM_MICROS } from './draw-settings.ts';
 /** Probability that a run stresses file expiry, in parts per million. */
 export const EXPIRY_PRESSURE_PPM = 60_000;
 
+/** These operations share chunks, which then outlive the expired file that a client may be waiting for. */
+const SHARING = { truncate: 8, write: 10, append: 10, create: 10 };
+
 /** Adapts a plan to stress file expiry. The masters' disks stall often, so several changes queue up for one commit. */
 export function withExpiryPressure(random: RandomStream, plan: Plan<BarkfsSettings>): Plan<BarkfsSettings> {
   const settings = changeWorkloads(plan.settings, {
-    weights: { ...DEFAULT_WEIGHTS, delete: 24, undelete: 16, create: 4 },
+    weights: { ...DEFAULT_WEIGHTS, delete: 24, undelete: 16, create: 4, ...random.pick([{}, SHARING]) },
     writtenPaths: ['/data-a'],
     appendedPaths: ['/log-a'],
     directories: ['/d'],

@@ -15,7 +15,7 @@ import {
 import type { Micros, OperationId } from '@barksim/authoring';
 import type { Host, NodeProgram } from '@barksim/authoring/protocols';
 import { nextOperatorStep, onOperatorOutcome, OPERATOR_PAUSE_MICROS, type OperatorProgress } from './operator.ts';
-import { drawOperation, type ScriptStep, type Workload, type WorkloadProgress } from './workload.ts';
+import { drawOperation, withBadPath, type ScriptStep, type Workload, type WorkloadProgress } from './workload.ts';
 
 export interface WorkloadOptions {
   readonly barkfs: BarkfsOptions;
@@ -57,7 +57,8 @@ export function makeFileClientProgram(rules?: FileClientRules): FileClientProgra
       if (typeof step === 'number') host.after(step, NEXT);
       else if (step !== undefined) start(state, step, host);
     } else if (host.clock.monotonic() < workload.stopAtMicros) {
-      start(state, drawOperation(workload, barkfs, state.progress, host.id, host.random), host);
+      const operation = drawOperation(workload, barkfs, state.progress, host.id, host.random);
+      start(state, withBadPath(operation, workload.badPathPpm ?? 0, host.random), host);
     } else if (state.recorded.size === 0) {
       const operation = workload.lastOperations?.[state.step];
       state.step += 1;

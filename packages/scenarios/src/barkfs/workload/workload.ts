@@ -1,5 +1,12 @@
 /** File client workloads: either a script or random operations on a few shared paths. */
-import type { Attributes, BarkfsOptions, ClientOperation, FileOperation } from '@barksim/barkfs-nodes/barkfs';
+import {
+  HIDDEN_DIRECTORY,
+  MAX_ATTRIBUTES_LENGTH,
+  type Attributes,
+  type BarkfsOptions,
+  type ClientOperation,
+  type FileOperation,
+} from '@barksim/barkfs-nodes/barkfs';
 import type { Micros, RandomStream } from '@barksim/authoring';
 import type { OperatorWorkload } from './operator.ts';
 import { makeRecord } from './records.ts';
@@ -54,6 +61,8 @@ export interface RandomWorkload {
   readonly writeSpanChunks: number;
   readonly pauseMinMicros: Micros;
   readonly pauseMaxMicros: Micros;
+  /** Probability that an operation has a path that is malformed or reserved, in parts per million. Default: 0. */
+  readonly badPathPpm?: number;
   /** No random operation starts after this time, on the client's monotonic clock. */
   readonly stopAtMicros: Micros;
   /** Operations to execute after `stopAtMicros`, in order. */
@@ -87,6 +96,18 @@ export interface WorkloadProgress {
 const DIRECTORY_PPM = 200_000;
 /** Probability of setting each optional argument, in parts per million. */
 const OPTION_PPM = 250_000;
+/** Probability that an attribute is about as long as the limit, in parts per million. */
+const LONG_ATTRIBUTE_PPM = 20_000;
+
+/** Paths that no client may create, move or delete. */
+const BAD_PATHS = ['/', HIDDEN_DIRECTORY, `${HIDDEN_DIRECTORY}/new`, '', 'data-a', '/d/', '/d//e', '/d/.', '/d/..'];
+
+/** Sometimes replaces one of an operation's paths with a bad one. */
+export function withBadPath(operation: ClientOperation, ppm: number, random: RandomStream): ClientOperation {
+  if (ppm === 0 || !('path' in operation) || !random.chance(ppm)) return operation;
+  const field = 'to' in operation ? random.pick(['path', 'to']) : 'path';
+  return { ...operation, [field]: random.pick(BAD_PATHS) };
+}
 
 export function drawOperation(
   workload: RandomWorkload,
@@ -154,7 +175,10 @@ function drawTwoPaths(workload: RandomWorkload, random: RandomStream): { path: s
 }
 
 function drawAttributes(random: RandomStream): Attributes {
-  return { [random.pick(['a', 'b'])]: random.pick(['', String(random.int(1, 999))]) };
+  const name = random.pick(['a', 'b']);
+  // With its name, the shorter value just fits.
+  if (random.chance(LONG_ATTRIBUTE_PPM)) return { [name]: 'x'.repeat(MAX_ATTRIBUTES_LENGTH - random.int(0, 1)) };
+  return { [name]: random.pick(['', String(random.int(1, 999))]) };
 }
 
 /** Draws an upper bound for offsets. This favors low offsets, because a write that skips a chunk is rejected. */

@@ -55,7 +55,7 @@ export const namespaceModel: Specification<VisibleEntries> = {
           [path]: { kind: operation.f === 'mkdir' ? 'directory' : 'file' },
         }));
       case 'delete':
-        if (isHidden(path)) return entries;
+        if (isHidden(path) && path !== HIDDEN_DIRECTORY) return entries;
         return follow(operation, entries, refuseDelete(entries, path), () => move(entries, path, undefined));
       case 'rename': {
         const errno =
@@ -209,7 +209,7 @@ function refusePlace(entries: VisibleEntries, path: string): Errno | undefined {
 }
 
 function refuseDelete(entries: VisibleEntries, path: string): Errno | undefined {
-  if (!isWellFormed(path) || path === ROOT) return 'EINVAL';
+  if (!isWellFormed(path) || path === ROOT || isHidden(path)) return 'EINVAL';
   if (!(path in entries)) return 'ENOENT';
   return hasEntries(entries, path) ? 'ENOTEMPTY' : undefined;
 }
