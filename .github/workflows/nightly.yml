@@ -32,6 +32,7 @@ jobs:
           - protocol-zoo
           - service-zoo
           - litmus
+          - mutants
           - stories
           - tools
           - speed

@@ -16,6 +16,8 @@ import { rotated } from './schedule.mjs';
 export const SEEDS_PER_NIGHT = 10_000_000;
 const TEST_SHARDS = 80;
 const BUGS_PER_STEP = 15;
+const MUTANTS_PER_STEP = 10;
+const MUTANTS_PER_NIGHT = 1_000;
 const NODE_MAJOR = process.versions.node.split('.')[0];
 /** For each Node.js major version, the release whose test suite we run. `known-failures.json` refers to these. */
 const NODE_TESTS = { 20: 'v20.11.0', 22: 'v23.9.0', 24: 'v24.12.0' };
@@ -271,6 +273,19 @@ export function jobsOf(seed) {
           needs: [COMPILER, SQLITE_HEADERS],
         }));
       },
+    },
+    {
+      name: 'mutants',
+      repeats: true,
+      steps: (round) =>
+        ['raft', 'barkfs'].map((system) => {
+          // The list of mutants wraps around, so any position will do.
+          const first = (seed % 10_000) * MUTANTS_PER_NIGHT + round * MUTANTS_PER_STEP;
+          return {
+            name: `${system} ${first}`,
+            line: `npm run -s mutants -- ${system} --first ${first} --count ${MUTANTS_PER_STEP}`,
+          };
+        }),
     },
     {
       name: 'stories',

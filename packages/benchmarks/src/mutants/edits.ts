@@ -63,12 +63,12 @@ async function editsFromStryker(code: string): Promise<Edit[]> {
   const offsetOf = ({ line, column }: Position): number => lineStarts[line]! + column;
   return mutants
     .filter(({ status }) => status !== 'Ignored')
-    .map(({ location, replacement, mutatorName }) => ({
-      start: offsetOf(location.start),
-      end: offsetOf(location.end),
-      // As text, `a && b` → `a || b` would otherwise regroup the operators around it.
-      replacement: mutatorName === 'LogicalOperator' ? `(${replacement})` : replacement,
-    }));
+    .map(({ location, replacement, mutatorName }) => {
+      // Stryker edits a syntax tree. As text, `!(a || b)` → `a || b` would regroup the operators around it.
+      const mayRegroup = ['LogicalOperator', 'BooleanLiteral'].includes(mutatorName) && replacement.includes(' ');
+      const text = mayRegroup ? `(${replacement})` : replacement;
+      return { start: offsetOf(location.start), end: offsetOf(location.end), replacement: text };
+    });
 }
 
 /** Whether a statement does nothing but call a probe or throw an error. */

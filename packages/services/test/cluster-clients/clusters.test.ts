@@ -50,7 +50,7 @@ it('labels the calls in a story with the names that the violation uses', SLOW, a
     withStory(scenarios.lostKeys, failureOf(scenarios.lostKeys, report)!),
   );
   const names = (text: string): Set<string> => new Set(text.match(/\bop\d+/g));
-  const calls = story!.lines.filter(({ call }) => call !== undefined);
+  const calls = story!.lines.filter(({ text }) => text.startsWith('test calls '));
   expect(names(JSON.stringify(calls))).toEqual(names(report.violations[0]!.seen));
 });
 
