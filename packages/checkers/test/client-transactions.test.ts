@@ -36,6 +36,11 @@ it.each<[string, Script[], TransactionLevel[]]>([
     TRANSACTION_LEVELS.filter((level) => level.startsWith('str')),
   ],
   [
+    "a client's own lost write, during another of its transactions",
+    [[0, 0, 1, 'x+1'], [0, 2, 9, 'y='], [0, 3, 4, 'x=']],
+    TRANSACTION_LEVELS.filter((level) => level.startsWith('str')),
+  ],
+  [
     'write skew',
     [[0, 0, 3, 'x= y+1'], [1, 1, 2, 'y= x+1']],
     ['strict-serializable', 'strong-session-serializable', 'serializable'],

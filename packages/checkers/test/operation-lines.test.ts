@@ -82,4 +82,10 @@ describe('a file of transactions', () => {
     ]);
     expect(anomalies!.length).toBeGreaterThan(1);
   });
+
+  it("isn't explained by a read that the level allows, only because its write comes later", () => {
+    const history = [[['r', 'x', [1]]], [['append', 'x', 1]], [['r', 'y', ['invented']]]];
+    const { explanation } = checkFile(history.map(transaction).join('\n'), { model: 'serializable' });
+    expect(explanation).toContain('invented');
+  });
 });

@@ -48,20 +48,25 @@ function findFirstAnomaly(
   report: AnomalyReport,
   check: (history: readonly Transaction[]) => AnomalyReport,
 ): Anomaly {
-  const committed = (history: readonly Transaction[]) => history.filter(({ outcome }) => outcome === 'committed');
   const first = findFirstViolation(transactions, (prefix) => {
-    const history = prefix === transactions ? prefix : prefix.map(withoutLaterReply);
-    const { verdict, anomalies } = prefix === transactions ? report : check(history);
-    return { verdict, anomalies, blocked: committed(history).sort(byReturn).at(-1)! };
+    const blocked =
+      prefix
+        .filter((each) => !isPending(each))
+        .sort(byReturn)
+        .at(-1) ?? prefix[0]!;
+    // Later transactions stay in the history, or a read of their writes would look like garbage.
+    const asOfThen = (each: Transaction) => (each.returnedOrder > blocked.returnedOrder ? withoutReply(each) : each);
+    const { verdict, anomalies } = prefix === transactions ? report : check(transactions.map(asOfThen));
+    return { verdict, anomalies, blocked };
   });
   return first.anomalies[0]!;
 }
 
-/** Forgets the outcome and the reads of a transaction that committed after the end of a prefix. */
-function withoutLaterReply(transaction: Transaction): Transaction {
-  if (transaction.outcome !== 'committed' || !isPending(transaction)) return transaction;
+/** Forgets that a transaction committed, and what it read. */
+function withoutReply(transaction: Transaction): Transaction {
+  if (transaction.outcome !== 'committed') return transaction;
   const steps = transaction.steps.map((step) => (step.f === 'r' ? { ...step, value: undefined } : step));
-  return { ...transaction, outcome: 'unknown', steps };
+  return { ...transaction, outcome: 'unknown', steps, returnedOrder: Infinity };
 }
 
 function evidenceOf({ transactions, explanation }: Anomaly): Pick<Judgment, 'witness' | 'explanation'> {

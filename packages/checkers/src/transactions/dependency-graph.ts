@@ -11,6 +11,7 @@
  *
  * A `-process` or `-realtime` suffix means that the cycle also relies on session order or real-time order.
  */
+import { isPending } from '../history/operation.ts';
 import { nameOf, type Anomaly, type Transaction } from './transaction.ts';
 
 /** Bit flags for the kinds of dependency. */
@@ -83,17 +84,22 @@ export class DependencyGraph {
     this.#outgoing[from]!.push({ from, to, kind, cause });
   }
 
+  /** Orders each transaction after its session's earlier ones, unless they overlap or may have committed late. */
   addSessionOrder(): void {
-    const last = new Map<number | string, number>();
-    for (const [node, { session, outcome, invokedOrder }] of this.#transactions.entries()) {
+    const transactions = this.#transactions;
+    /** For each session, the committed transactions that no other committed one follows yet. */
+    const latest = new Map<number | string, number[]>();
+    const follows = new Map<number, readonly number[]>();
+    for (const [node, { session, outcome, invokedOrder }] of transactions.entries()) {
       if (outcome === 'aborted') continue;
-      const previous = last.get(session);
-      const endOrder = previous === undefined ? Infinity : this.#transactions[previous]!.returnedOrder;
       // A client may have several transactions in progress. Without timestamps, we assume that it doesn't.
-      const overlaps = endOrder !== Infinity && endOrder > invokedOrder;
-      if (!overlaps) this.add(previous, node, PROCESS);
-      // A transaction that timed out may commit after the session's next one.
-      if (outcome === 'committed') last.set(session, node);
+      const hasEnded = (other: number): boolean =>
+        isPending(transactions[other]!) || transactions[other]!.returnedOrder <= invokedOrder;
+      const candidates = latest.get(session) ?? [];
+      const earlier = [...new Set(candidates.flatMap((other) => (hasEnded(other) ? other : follows.get(other)!)))];
+      for (const other of earlier) this.add(other, node, PROCESS);
+      follows.set(node, earlier);
+      if (outcome === 'committed') latest.set(session, [...candidates.filter((other) => !hasEnded(other)), node]);
     }
   }
 
