@@ -112,16 +112,16 @@ export function judge(
 }
 
 /**
- * Whether a difference is accepted for any request, but not for one of `routes` by name. Losing it then goes unnoticed,
- * although the user has never seen that finding for these routes.
+ * Whether a difference is accepted for any request, but not for `route` under the same rule. Losing it then goes
+ * unnoticed, although the user has never seen that finding for this route.
  */
-export function isAcceptedUnseen(policy: FindingPolicy, routes: readonly string[], part: Part): boolean {
-  const accepts = (rule: RuleFinding['rule'], name: string): boolean =>
-    findAcceptEntry(policy, titleOfFinding({ rule, subject: `${name} (${part.name})` })) !== undefined;
-  const { race, fault } = RULE_OF_MODE;
-  const isNamed = (route: string): boolean =>
-    accepts(fault, nameOf('fault', [route])) || accepts(race, nameOf('race', [route, route]));
-  return (accepts(fault, ANY_REQUEST) || accepts(race, ANY_REQUEST)) && !routes.some(isNamed);
+export function isAcceptedUnseen(policy: FindingPolicy, route: string, part: Part): boolean {
+  return (['race', 'fault'] as const).some((mode) => {
+    const accepts = (name: string): boolean =>
+      findAcceptEntry(policy, titleOfFinding({ rule: RULE_OF_MODE[mode], subject: `${name} (${part.name})` })) !==
+      undefined;
+    return accepts(ANY_REQUEST) && !accepts(nameOf(mode, [route, route]));
+  });
 }
 
 function nameOf(mode: Sending['mode'], routes: readonly string[]): string {

@@ -74,7 +74,7 @@ export class Survey {
     const restless = listChanges(run.state, run.afterIdling!);
     const effects = run.surveyed.map((each) => {
       const route = this.#exchangeOf(each.step)?.route ?? each.route;
-      return effectOfRequest(each, noise, restless, (part) => isAcceptedUnseen(stage.scenario, [route], part));
+      return effectOfRequest(each, noise, restless, (part) => isAcceptedUnseen(stage.scenario, route, part));
     });
     this.usesReads = effects.every(({ tables }) =>
       tables.every((table) => stubs.some((name) => table.startsWith(`${name}.`))),

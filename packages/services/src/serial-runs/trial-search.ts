@@ -224,7 +224,7 @@ export class TrialSearch {
     const names = listUnnoticed(
       { before: this.#serial([], waitMicros).state, after: run.state },
       noiseOf(this.#stage, run, this.variation),
-      (part) => isAcceptedUnseen(this.#stage.scenario, routes, part),
+      (part) => routes.every((route) => isAcceptedUnseen(this.#stage.scenario, route, part)),
     );
     if (names.length > 0) throw new NoResult(describeLeftOut(names), report);
   }
