@@ -143,7 +143,7 @@ it('describes the busiest link and what started its messages, even if they chang
 
 describe('a loop during a fault that lasts until after the run', () => {
   const idle = program({ start: () => ({}), on: { sync() {} } });
-  const pause = (node: number): Fault => ({ kind: 'pause', nodes: [node], at: 50_000, until: 2 * SECOND });
+  const pause = (node: number, until = 2 * SECOND): Fault => ({ kind: 'pause', nodes: [node], at: 50_000, until });
 
   /** Nodes 0 and 1 loop after the crash. Node 2 is another server. Node 3 is a client that keeps sending to it. */
   function runDuring(fault: Fault, peer: object = peerWith(echo)) {
@@ -188,7 +188,7 @@ describe('a loop during a fault that lasts until after the run', () => {
   });
 
   it('is a violation if it goes on once the other server is back', () => {
-    expect(runDuring({ ...pause(2), until: 500_000 }).violations).toMatchObject([{ nodes: ['peer1', 'peer2'] }]);
+    expect(runDuring(pause(2, 500_000)).violations).toMatchObject([{ nodes: ['peer1', 'peer2'] }]);
   });
 
   it('passes if the fault is on its own links', () => {

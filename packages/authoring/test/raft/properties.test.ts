@@ -345,6 +345,15 @@ const VIOLATIONS: readonly (readonly [RaftProperty, string, () => ScriptedCluste
   ['raft/losses-have-cause', 'the disk had no fault', () => cluster().restart(0, { hasLostData: true })],
   ['raft/recovery', 'there is no leader', () => ended(cluster())],
   ['raft/recovery', 'a follower stays behind', () => ended(cluster().commit().change(1, { commitIndex: 2 }))],
+  [
+    'raft/recovery',
+    'there is no leader, and a disk has bit rot',
+    () => {
+      const scripted = cluster();
+      scripted.world.startedFaults.push({ kind: 'bit-rot', node: 1, at: 0 });
+      return ended(scripted);
+    },
+  ],
   ['raft/recovery', 'a member keeps stopping', () => ended(withoutSecond(cluster(), { isRestarting: true }))],
 ];
 

@@ -5,9 +5,9 @@
  * too, so one is only reported if it repeats its messages, changes no state and outlasts the faults. Checking this is
  * expensive, so events are only sampled until one turns out to belong to a long exchange.
  *
- * Only a fault on one of its own nodes keeps a loop from being watched. But it may also be waiting for a node that takes
- * no part in it, such as a crashed leader, so it's only a warning until it has outlasted that fault too. Servers don't
- * wait for clients.
+ * A loop isn't watched while a fault may affect its own nodes. It could also be waiting for a node that takes no part
+ * in it, such as a crashed leader, so it's only a warning until it has outlasted that fault too. We assume that servers
+ * never wait for a client.
  */
 import { MESSAGE, SYNC, TIMER } from '../events/event-kind.ts';
 import { tryDigest } from '../fingerprint/digest.ts';

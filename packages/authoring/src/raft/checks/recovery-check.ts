@@ -47,7 +47,8 @@ export function canRecover(run: WatchedRun): boolean {
   const isCutOff = run.world.startedFaults.some((fault) => {
     const definition = findFaultDefinition(fault.kind);
     const { family, isMomentary = false } = definition ?? {};
-    const isEndless = !isMomentary && (fault as { until?: Micros }).until === undefined;
+    // Bit rot strikes once, even if nothing ever repairs it.
+    const isEndless = !isMomentary && fault.kind !== 'bit-rot' && (fault as { until?: Micros }).until === undefined;
     // A clock that is merely wrong doesn't keep a node from working.
     if (family === 'clocks') return isEndless && (definition!.impairs?.(fault).length ?? 0) > 0;
     return isEndless && (family !== 'processes' || fault.kind === 'pause');
@@ -61,7 +62,7 @@ export function canRecover(run: WatchedRun): boolean {
 export function describeNodes(run: WatchedRun): string {
   const { nodes } = run.memory;
   const states = nodes.map(({ isKnown, role, term, commitIndex }, node) => {
-    if (isExpectedBack(run, node)) return `${run.name(node)} keeps stopping and restarting`;
+    if (isExpectedBack(run, node)) return `${run.name(node)} has stopped by itself`;
     if (!run.isUp(node) || !isKnown) return `${run.name(node)} ${run.isUp(node) ? 'has no view' : 'is down'}`;
     const commit = commitIndex === undefined ? '' : ` with commit index ${commitIndex}`;
     return `${run.name(node)} is ${role} of term ${term}${commit}`;
