@@ -6,6 +6,7 @@ import {
   type DelayShape,
   type DiskOptions,
   type LinkOptions,
+  type NetworkOptions,
   type NodeClockOptions,
 } from '@barksim/authoring/protocols';
 import { lastOperations } from '../last-operations.ts';
@@ -20,6 +21,9 @@ const WORKLOAD_STOPS_MICROS = 11 * SECOND;
 /** Maximum drift of a healthy clock. Faults add to this, up to a total of `MAX_DRIFT_PPM`. */
 export const BASE_DRIFT_PPM = 5_000;
 export const MAX_DRIFT_PPM = 20_000;
+
+/** Probability that the masters' messages reach the chunk servers late for the whole run, in parts per million. */
+const FAR_MASTERS_PPM = 80_000;
 
 export function drawSettings(random: RandomStream): BarkfsSettings {
   const masterCount = random.pick([1, 3, 3]);
@@ -62,7 +66,10 @@ export function drawSettings(random: RandomStream): BarkfsSettings {
       maxInflightMessages: random.pick([4, 1]),
       ...drawReadMode(random),
     },
-    network: { defaults: drawLink(random) },
+    network: {
+      defaults: drawLink(random),
+      ...(random.chance(FAR_MASTERS_PPM) && farMasters(masterCount, chunkServerCount)),
+    },
     disk: drawDisk(random),
     clocks: Array.from({ length: nodeCount }, () => drawClock(random)),
     quietFromMicros: QUIET_FROM_MICROS,
@@ -112,6 +119,14 @@ function drawReadMode(random: RandomStream): Pick<RaftOptions, 'readMode' | 'che
   return random.chance(500_000)
     ? { readMode: 'lease', checkQuorum: true }
     : { readMode: 'read-index', checkQuorum: random.chance(500_000) };
+}
+
+/** Slows the links from the masters to the chunk servers, so that a client can get there before a command does. */
+function farMasters(masterCount: number, chunkServerCount: number): Pick<NetworkOptions, 'links'> {
+  const options = { delay: { kind: 'constant', micros: 20 * MILLISECOND } } as const;
+  const linksFrom = (_: unknown, from: number) =>
+    Array.from({ length: chunkServerCount }, (_server, position) => ({ from, to: masterCount + position, options }));
+  return { links: Array.from({ length: masterCount }, linksFrom).flat() };
 }
 
 function drawLink(random: RandomStream): LinkOptions {

@@ -30,7 +30,7 @@ import {
   checkNoRequestsDuringTransfer,
   checkTargetIsVoter,
 } from './elections/transfer-checks.ts';
-import { checkFinalLiveness, checkNoLivelock, checkStableLeader } from './liveness-checks.ts';
+import { checkFinalLiveness, checkMembersRejoined, checkNoLivelock, checkStableLeader } from './liveness-checks.ts';
 import {
   checkBatchSize,
   checkCommitsAsTold,
@@ -377,6 +377,7 @@ export class ExtensionObserver implements Observer {
       if (this.#view.isUp(node)) checkFinalStore(this.#eventOn(node));
     const { quietFromMicros, catchUpMicros, changesMembers = false } = this.#options;
     if (this.#view.nowMicros < quietFromMicros + catchUpMicros) return;
+    checkMembersRejoined(this.#event, this.#memory.quietIndex);
     // A membership change may wait forever for a node that has lost its disk.
     if (changesMembers && hasLostDisks(this.#view, this.#clusterSize)) return;
     checkFinalLiveness(this.#event, this.#memory.quietIndex);

@@ -39,7 +39,8 @@ export interface SnapshotProgress {
 export function checkNoLivelock(run: RaftRun, from: NodeId, to: NodeId, message: RaftMessage): void {
   switch (message.type) {
     case 'append-reply':
-      run.memory.hasAccepted[from] ||= message.success;
+      // Every node accepts a keep-alive, which matches at index 0.
+      run.memory.hasAccepted[from] ||= message.success && message.matchIndex > 0;
       if (message.success) onAccepted(run, from);
       else onRejected(run, from, to, message.term);
       break;
@@ -122,18 +123,24 @@ function latestLeaderTerm({ options, view }: RaftRun, except: NodeId): number {
   return term;
 }
 
-/** Checks the members and their log lengths. `quietIndex` is the highest committed index when faults stopped. */
+/** Checks membership changes and log lengths. `quietIndex` is the highest committed index when faults stopped. */
 export function checkFinalLiveness(run: RaftRun, quietIndex: number): void {
   const { options, view } = run;
   for (let node = 0; node < options.clusterSize; node += 1) {
     if (!view.isUp(node)) continue;
     const state: RaftState = view.stateOf(node);
+    if (state.role === 'leader') checkMembershipChange(run, node, state, quietIndex);
     checkLogLength(run, node, state);
-    if (state.role !== 'leader') continue;
-    checkMembershipChange(run, node, state, quietIndex);
+  }
+}
+
+/** Checks what `raft/recovery` leaves out: the members whose logs were damaged. */
+export function checkMembersRejoined(run: RaftRun, quietIndex: number): void {
+  for (let node = 0; node < run.options.clusterSize; node += 1) {
+    const { role, commitIndex, configurationIndex, peers }: RaftState = run.view.stateOf(node);
     // A deposed leader's members may be outdated, and a new member may not have had time to reply.
-    const isSettled = state.commitIndex > quietIndex && state.configurationIndex <= quietIndex;
-    if (isSettled) for (const peer of state.peers) checkRejoined(run, peer);
+    const isSettled = commitIndex > quietIndex && configurationIndex <= quietIndex;
+    if (run.view.isUp(node) && role === 'leader' && isSettled) for (const peer of peers) checkRejoined(run, peer);
   }
 }
 

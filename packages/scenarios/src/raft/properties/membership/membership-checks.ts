@@ -6,7 +6,6 @@
 import type { NodeId } from '@barksim/authoring';
 import {
   CONFIGURATION,
-  formatConfiguration,
   isJoint,
   isVoter,
   lastLogIndex,
@@ -372,5 +371,6 @@ function findStepError(before: Configuration, after: Configuration): string | un
 }
 
 function isSameConfiguration(one: Configuration, other: Configuration): boolean {
-  return one === other || formatConfiguration(one) === formatConfiguration(other);
+  const fields = Object.keys(one) as (keyof Configuration)[];
+  return one === other || fields.every((field) => String(one[field]) === String(other[field]));
 }
