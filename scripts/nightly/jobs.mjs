@@ -18,6 +18,7 @@ const TEST_SHARDS = 80;
 const BUGS_PER_STEP = 15;
 const MUTANTS_PER_STEP = 10;
 const MUTANTS_PER_NIGHT = 1_000;
+const MUTANT_NIGHTS = 10_000;
 const NODE_MAJOR = process.versions.node.split('.')[0];
 /** For each Node.js major version, the release whose test suite we run. `known-failures.json` refers to these. */
 const NODE_TESTS = { 20: 'v20.11.0', 22: 'v23.9.0', 24: 'v24.12.0' };
@@ -277,15 +278,15 @@ export function jobsOf(seed) {
     {
       name: 'mutants',
       repeats: true,
-      steps: (round) =>
-        ['raft', 'barkfs'].map((system) => {
-          // The list of mutants wraps around, so any position will do.
-          const first = (seed % 10_000) * MUTANTS_PER_NIGHT + round * MUTANTS_PER_STEP;
-          return {
-            name: `${system} ${first}`,
-            line: `npm run -s mutants -- ${system} --first ${first} --count ${MUTANTS_PER_STEP}`,
-          };
-        }),
+      steps(round) {
+        // The list of mutants wraps around, so any position will do.
+        const first = (seed % MUTANT_NIGHTS) * MUTANTS_PER_NIGHT + round * MUTANTS_PER_STEP;
+        const sample = `--first ${first} --count ${MUTANTS_PER_STEP} --seed ${first}${round === 0 ? ' --recorded' : ''}`;
+        return ['raft', 'barkfs'].map((system) => ({
+          name: `${system} ${first}`,
+          line: `npm run -s mutants -- ${system} ${sample}`,
+        }));
+      },
     },
     {
       name: 'stories',

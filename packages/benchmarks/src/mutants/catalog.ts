@@ -32,7 +32,7 @@ export interface Mutant {
   readonly edit: Edit;
 }
 
-/** Returns all of a system's mutants, sorted by id, which makes any run of them a random sample. */
+/** Returns all of a system's mutants, sorted by id, which makes any slice a random sample. */
 export async function listMutants(system: System): Promise<Mutant[]> {
   const files = fs
     .readdirSync(SOURCES, { recursive: true, encoding: 'utf8' })

@@ -10,21 +10,26 @@ const SEED_LIMIT_MILLIS = 10_000;
 
 const trial: Trial = JSON.parse(process.argv[2]!);
 if (trial.mutant !== undefined) register('./apply-mutant.js', import.meta.url, { data: trial.mutant });
+const { findScenario } = await import('@barksim/scenarios');
 
 for (let seed = trial.firstSeed; seed < trial.firstSeed + trial.maxSeeds && usedSeconds() < trial.seconds; seed += 1) {
-  const step = await run(seed).catch((error: unknown) => ({ property: 'an exception', seen: String(error) }));
+  const step = run(seed);
   // Write at once, because the next seed may run out of memory.
   fs.writeSync(1, `${JSON.stringify(step)}\n`);
   if (typeof step !== 'string') break;
 }
 
-async function run(seed: number): Promise<Step> {
-  const { findScenario } = await import('@barksim/scenarios');
+function run(seed: number): Step {
   const scenario = findScenario(scenarioOf(trial.system, seed))!;
-  const ended = runStoppable(() => runSeed(scenario, String(seed)), SEED_LIMIT_MILLIS);
-  if (ended.end !== 'done') return { property: 'the time limit', seen: ended.message };
-  const [violation] = ended.result.violations;
-  return violation === undefined ? ended.result.fingerprint : { property: violation.property, seen: violation.seen };
+  try {
+    const ended = runStoppable(() => runSeed(scenario, String(seed)), SEED_LIMIT_MILLIS);
+    if (ended.end !== 'done') return { property: 'the time limit', seen: ended.message };
+    const [violation] = ended.result.violations;
+    return violation === undefined ? ended.result.fingerprint : { property: violation.property, seen: violation.seen };
+  } catch (error) {
+    // For example, a check trips over a state that should be impossible. `barksim fuzz` would fail too.
+    return { property: 'an error in the run', seen: String(error) };
+  }
 }
 
 function usedSeconds(): number {
