@@ -19,6 +19,7 @@ import { newObserverState } from './observer-context.ts';
 import { checkRest } from './rest-checks.ts';
 import { checkConduct } from './server-conduct-checks.ts';
 import { checkServer, onServerAbort, onServerBoot } from './server-checks.ts';
+import { checkReplacementEnds } from './success-checks.ts';
 
 /** Describes a run's faults, which determine the guarantees that can be checked. */
 export interface PlannedFaults {
@@ -80,7 +81,9 @@ export function barkfsObserver(
         checkReplicasAgree(context, handle);
       }
       for (const record of view.history.operations) {
-        if (record.operation.f === 'read' && record.outcome === 'open') checkUnsuccessfulRead(context, record);
+        if (record.outcome !== 'open') continue;
+        if (record.operation.f === 'read') checkUnsuccessfulRead(context, record);
+        checkReplacementEnds(context, record);
       }
       checkFinalMetadata(context);
       checkFinalNamespace(context);

@@ -14,9 +14,9 @@ import { findMutation, mutationOrder } from './models/chunk-ledger.ts';
 import { dropExpiredNames, possibleFiles } from './models/file-names.ts';
 import { addNamespaceOperation, checkNamespace } from './namespace-checks.ts';
 import { chunkOf, ledgerOf, type ObserverContext } from './observer-context.ts';
-import { APPEND, READ_FRESHNESS, WRITE_WHOLE } from './property-names.ts';
+import { APPEND, NAMESPACE_LINEARIZABLE, READ_FRESHNESS, WRITE_WHOLE } from './property-names.ts';
 import { checkReadContents, checkStat } from './read-checks.ts';
-import { checkSuccess } from './success-checks.ts';
+import { checkReplacementEnds, checkSuccess } from './success-checks.ts';
 
 export function checkHistory(context: ObserverContext): void {
   const { view, state, options } = context;
@@ -31,6 +31,7 @@ export function checkHistory(context: ObserverContext): void {
       checkError(context, record);
       if (record.operation.f === 'read' && record.outcome === 'failed') checkUnsuccessfulRead(context, record);
       checkSuccess(context, record);
+      checkReplacementEnds(context, record);
       continue;
     }
     const operation = record.operation as FileOperation;
@@ -38,6 +39,7 @@ export function checkHistory(context: ObserverContext): void {
       checkRead(context, record, record.result as ReadResult);
       checkReadContents(context, record, record.result as ReadResult);
     }
+    if ('onlyIf' in operation) checkCondition(context, record);
     if (operation.f === 'stat') checkStat(context, record, record.result as StatResult);
     if (operation.f === 'write' || operation.f === 'append') {
       checkWrite(context, record, record.result as MutationResult);
@@ -70,6 +72,18 @@ function checkRead(context: ObserverContext, record: OperationRecord, result: Re
       );
     }
   }
+}
+
+/** Checks that a change with `onlyIf` only succeeded if that path referred to that file while it was in progress. */
+function checkCondition(
+  { state, report, view }: ObserverContext,
+  { client, operation, invokedAtMicros }: OperationRecord,
+): void {
+  const { path, fileId } = operation.onlyIf;
+  const names = state.fileNames.filter((name) => name.path === path && name.fileId === fileId);
+  if (names.some(({ untilMicros }) => (untilMicros ?? Infinity) >= invokedAtMicros)) return;
+  const seen = `${operation.f} ${operation.path} by ${view.nameOf(client)} succeeded anyway`;
+  report.violation(NAMESPACE_LINEARIZABLE, `a change fails unless ${path} refers to file ${fileId}`, seen, [client]);
 }
 
 /** Checks that an acknowledged write went entirely to one file, and that its path referred to that file. */

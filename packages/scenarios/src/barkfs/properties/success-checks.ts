@@ -1,7 +1,8 @@
 /** Checks operations that start after the last fault. They may only fail because of their path, as with `ENOENT`. */
 import type { ChunkHandle, FileOperation } from '@barksim/barkfs-nodes/barkfs';
-import type { Micros } from '@barksim/authoring';
+import { formatMicros, SECOND, type Micros } from '@barksim/authoring';
 import type { OperationRecord } from '@barksim/authoring/protocols';
+import { hadDiskFault } from '../../disk-faults.ts';
 import { oldestLocationMicros, possibleFiles } from './models/file-names.ts';
 import { isNamespaceError } from './models/namespace-model.ts';
 import { faultsExplainDataLoss } from './models/unavailable-chunks.ts';
@@ -24,10 +25,33 @@ export function checkSuccess(context: ObserverContext, record: OperationRecord):
   );
 }
 
+/** How long an operator's command may take after the last fault. This allows for an election or two. */
+const COMMAND_BOUND_MICROS = 4 * SECOND;
+
+/**
+ * Checks a master replacement that timed out or is still in progress at the end of the run. Operators start few commands
+ * after the last fault, so this also covers the ones that they started earlier.
+ */
+export function checkReplacementEnds(
+  { view, options, report, quietFromMicros }: ObserverContext,
+  record: OperationRecord,
+): void {
+  const waitedMicros = view.nowMicros - Math.max(record.invokedAtMicros, quietFromMicros ?? Infinity);
+  if (record.operation.f !== 'replace-master' || waitedMicros < COMMAND_BOUND_MICROS) return;
+  // A new configuration may need every master that is left.
+  if (options.masters.some((master) => !view.isUp(master) || hadDiskFault(view, master))) return;
+  report.violation(
+    SUCCESS_AFTER_FAULTS,
+    `a master is replaced within ${formatMicros(COMMAND_BOUND_MICROS)} of the last fault`,
+    `${view.nameOf(record.client)} has waited for ${formatMicros(waitedMicros)} since then`,
+    [record.client],
+  );
+}
+
 function isUnexplainedFailure(context: ObserverContext, record: OperationRecord, sinceMicros: Micros): boolean {
   const { view, options } = context;
   const { invokedAtMicros, operation, result } = record;
-  if (isNamespaceError(result)) return false;
+  if (isNamespaceError(result) || result === 'ECANCELED') return false;
   // The master needs a while to learn that a full disk has space again, or that a restart has repaired a lost block.
   const knownAtMicros = sinceMicros + options.serverTimeoutMicros + 3 * options.heartbeatMicros;
   if (invokedAtMicros < (result === 'ENOSPC' ? knownAtMicros : sinceMicros)) return false;

@@ -4,6 +4,7 @@ import {
   MAX_ATTRIBUTES_LENGTH,
   type Attributes,
   type BarkfsOptions,
+  type ChangeCondition,
   type ClientOperation,
   type FileOperation,
 } from '@barksim/barkfs-nodes/barkfs';
@@ -141,7 +142,7 @@ export function drawOperation(
     case 'mkdir':
       return { f, path: random.pick(workload.directories) };
     case 'delete':
-      return { f, path: random.pick([...paths, ...workload.directories]) };
+      return { f, path: random.pick([...paths, ...workload.directories]), ...drawCondition(paths, random) };
     case 'drain':
       return { f: random.pick(['drain', 'drain', 'undrain']), server: options.chunkServers.at(-1)! };
     case 'snapshot':
@@ -172,6 +173,11 @@ function drawTwoPaths(workload: RandomWorkload, random: RandomStream): { path: s
   const files = random.chance(500_000) ? workload.writtenPaths : workload.appendedPaths;
   const names = random.chance(DIRECTORY_PPM) ? workload.directories : files;
   return { path: random.pick(names), to: random.pick(names) };
+}
+
+/** Sometimes makes a change conditional. File ids count up from 1, so a low one may be right. */
+function drawCondition(paths: readonly string[], random: RandomStream): ChangeCondition {
+  return random.chance(OPTION_PPM) ? { onlyIf: { path: random.pick(paths), fileId: random.int(1, 6) } } : {};
 }
 
 function drawAttributes(random: RandomStream): Attributes {

@@ -43,7 +43,8 @@ export function checkExpiredSessions(
   store: ReferenceStore,
 ): void {
   for (const { client, session } of sent.expiredSessions) {
-    if (store.sessions === null || !isOpen(store.sessions, client, session)) continue;
+    // Without a session limit, no session ever expires.
+    if (store.sessions !== null && !isOpen(store.sessions, client, session)) continue;
     report.violation(
       SESSIONS_REFUSED_FOR_CAUSE,
       `${view.nameOf(node)} never reports an open session as expired`,
