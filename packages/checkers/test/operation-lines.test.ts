@@ -83,6 +83,26 @@ describe('a file of transactions', () => {
     expect(anomalies!.length).toBeGreaterThan(1);
   });
 
+  it('fails if a reply has other steps than its request', () => {
+    const line = {
+      client: 1,
+      f: 'txn',
+      value: [['append', 'x', 1]],
+      result: [['append', 'y', 1]],
+      invoked: 1,
+      returned: 2,
+    };
+    expect(checkFile(JSON.stringify(line))).toMatchObject({ verdict: 'violation', anomalies: ['malformed-reply'] });
+  });
+
+  it('can be checked for the levels that serializable() has', () => {
+    const text = [[['append', 'x', 1]], [['r', 'x', []]]].map(transaction).join('\n');
+    const verdicts = ['strong-snapshot-isolation', 'snapshot-isolation'].map(
+      (model) => checkFile(text, { model }).verdict,
+    );
+    expect(verdicts).toEqual(['violation', 'ok']);
+  });
+
   it("isn't explained by a read that the level allows, only because its write comes later", () => {
     const history = [[['r', 'x', [1]]], [['append', 'x', 1]], [['r', 'y', ['invented']]]];
     const { explanation } = checkFile(history.map(transaction).join('\n'), { model: 'serializable' });

@@ -132,7 +132,11 @@ function describe(terminal: Terminal, report: CheckReport): void {
     style.faint(`  ${operations} operations (${format}), model ${model}, ${steps} steps, ${wallMillis.toFixed(1)} ms`),
   );
   if (explanation !== '') print(terminal, `\n${wrapped(explanation, width, '  ')}`);
-  if (anomalies.length > 0) print(terminal, `\n  anomalies: ${anomalies.join(', ')}`);
+  if (anomalies.length > 0)
+    print(
+      terminal,
+      `\n  ${verdict === 'ok' ? 'anomalies that this level allows' : 'anomalies'}: ${anomalies.join(', ')}`,
+    );
   describeModels(terminal, report.models ?? []);
   for (const note of report.notes) printError(terminal, `note: ${note}`);
 }

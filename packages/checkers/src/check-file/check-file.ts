@@ -1,6 +1,10 @@
 /** Detects a history file's format and model, then parses and checks it. */
 import { MalformedHistory } from '../history/malformed-history.ts';
-import { CONSISTENCY_MODELS, type ConsistencyModel } from '../transactions/consistency-models.ts';
+import {
+  LIST_APPEND_LEVELS,
+  type ConsistencyModel,
+  type TransactionLevel,
+} from '../transactions/consistency-models.ts';
 import { ISOLATION_LEVELS, type IsolationLevel } from '../transactions/isolation-levels.ts';
 import type { CheckReport, Judgment } from './check-report.ts';
 import { HISTORY_FORMATS, recognizeFormat, type HistoryFormat } from './history-format.ts';
@@ -41,7 +45,7 @@ export interface PreparedHistory {
   readonly file: HistoryFile;
   readonly model: HistoryModel;
   /** The consistency model or isolation level that the user asked for. */
-  readonly level: ConsistencyModel | IsolationLevel | undefined;
+  readonly level: ConsistencyModel | TransactionLevel | IsolationLevel | undefined;
   readonly initial: unknown;
 }
 
@@ -89,7 +93,7 @@ export function prepareHistory(text: string, options: CheckFileOptions): Prepare
   const level = name === undefined ? undefined : levelNamed(name);
   const named = name === undefined ? undefined : modelNamed(name);
   if (name !== undefined && named === undefined && level === undefined) {
-    const expected = `one of ${[...HISTORY_MODELS, ...CONSISTENCY_MODELS].join(', ')}`;
+    const expected = `one of ${[...HISTORY_MODELS, ...LIST_APPEND_LEVELS].join(', ')}`;
     throw new MalformedHistory(0, `unknown model "${name}"`, expected);
   }
   // A level doesn't replace the data type that the file declares.
@@ -119,14 +123,14 @@ function formatOf(text: string, name: string | undefined): HistoryFormat {
 }
 
 /** Looks up a level by name. Also accepts dbcop's spellings, such as `CommittedRead` and `SnapshotIsolation`. */
-function levelNamed(name: string): ConsistencyModel | IsolationLevel | undefined {
+function levelNamed(name: string): ConsistencyModel | TransactionLevel | IsolationLevel | undefined {
   const spaced = name
     .replace(/([a-z])([A-Z])/g, '$1 $2')
     .replace(/-/g, ' ')
     .toLowerCase()
     .replace(/^(committed|atomic) read$/, 'read $1');
   return (
-    CONSISTENCY_MODELS.find((model) => model === spaced.replace(/ /g, '-')) ??
+    LIST_APPEND_LEVELS.find((model) => model === spaced.replace(/ /g, '-')) ??
     ISOLATION_LEVELS.find((level) => level === spaced)
   );
 }

@@ -2,9 +2,9 @@
 import { findFirstViolation } from '../check-prefixes.ts';
 import { MalformedHistory } from '../history/malformed-history.ts';
 import { byReturn, isPending } from '../history/operation.ts';
-import { toTransactions } from '../readers/to-transactions.ts';
+import { findMalformedReply, toTransactions } from '../readers/to-transactions.ts';
 import { checkListAppend, checkReadWriteRegister, type AnomalyReport } from '../transactions/check-anomalies.ts';
-import { CONSISTENCY_MODELS, forbids } from '../transactions/consistency-models.ts';
+import { CONSISTENCY_MODELS, forbids, LIST_APPEND_LEVELS } from '../transactions/consistency-models.ts';
 import { isolationLevels } from '../transactions/isolation-levels.ts';
 import { describeTransaction, type Anomaly, type Transaction } from '../transactions/transaction.ts';
 import { valuesFromBefore } from '../transactions/values-from-before.ts';
@@ -13,22 +13,22 @@ import type { ModelRow, Judgment } from './check-report.ts';
 import type { TransactionModel } from './history-model.ts';
 
 export function judgeTransactions(
-  { file, level }: PreparedHistory,
+  prepared: PreparedHistory,
   model: TransactionModel,
   options: CheckFileOptions,
 ): Judgment {
+  // This comes first because it throws if the file itself is invalid.
+  const judgment = judgeReplies(prepared, model, options);
+  const malformed = findMalformedReply(prepared.file.parsed);
+  return malformed ? { verdict: 'violation', ...evidenceOf(malformed), anomalies: [malformed.name] } : judgment;
+}
+
+/** Checks the transactions as their replies describe them. */
+function judgeReplies({ file, level }: PreparedHistory, model: TransactionModel, options: CheckFileOptions): Judgment {
   const transactions = file.transactions ?? toTransactions(file.parsed);
-  const consistencyModel =
-    level === undefined ? 'strict-serializable' : CONSISTENCY_MODELS.find((known) => known === level);
-  if (model === 'isolation') return judgeLevels(transactions, level, options);
-  if (model === 'rw-register' && consistencyModel === undefined)
-    return judgeLevels(valuesFromBefore(transactions), level, options);
-  if (consistencyModel === undefined) {
-    const expected = `one of ${CONSISTENCY_MODELS.join(', ')}`;
-    throw new MalformedHistory(0, `list-append histories cannot be checked for ${level!}`, expected);
-  }
-  const check = model === 'list-append' ? checkListAppend : checkReadWriteRegister;
-  const checkModel = (history: readonly Transaction[]) => check(history, { ...options, model: consistencyModel });
+  const checkModel = checkerFor(model, level ?? 'strict-serializable', options);
+  if (checkModel === undefined)
+    return judgeLevels(model === 'isolation' ? transactions : valuesFromBefore(transactions), level, options);
   const report = checkModel(transactions);
   const outcome = {
     ...outcomeOf(report),
@@ -42,12 +42,23 @@ export function judgeTransactions(
   return { ...outcome, models };
 }
 
+type CheckAnomalies = (history: readonly Transaction[]) => AnomalyReport;
+
+/** Returns a function that looks for anomalies, or undefined if the level can only be checked by `judgeLevels`. */
+function checkerFor(dataType: TransactionModel, level: string, options: CheckFileOptions): CheckAnomalies | undefined {
+  if (dataType === 'list-append') {
+    const model = LIST_APPEND_LEVELS.find((known) => known === level);
+    if (model !== undefined) return (history) => checkListAppend(history, { ...options, model });
+    const expected = `one of ${LIST_APPEND_LEVELS.join(', ')}`;
+    throw new MalformedHistory(0, `list-append histories cannot be checked for ${level}`, expected);
+  }
+  const model = CONSISTENCY_MODELS.find((known) => known === level);
+  if (dataType === 'isolation' || model === undefined) return undefined;
+  return (history) => checkReadWriteRegister(history, { ...options, model });
+}
+
 /** Returns an anomaly of the shortest prefix that has one. A file without times has no prefixes. */
-function findFirstAnomaly(
-  transactions: readonly Transaction[],
-  report: AnomalyReport,
-  check: (history: readonly Transaction[]) => AnomalyReport,
-): Anomaly {
+function findFirstAnomaly(transactions: readonly Transaction[], report: AnomalyReport, check: CheckAnomalies): Anomaly {
   const first = findFirstViolation(transactions, (prefix) => {
     const blocked =
       prefix

@@ -97,7 +97,7 @@ function operationOf(fields: Fields, line: number, place: number): Draft {
   if (!OUTCOMES.includes(outcome)) throw invalid('outcome', '"ok", "unknown" or "failed"');
   if (!isTime(invoked)) throw invalid('invoked', 'an integer, or a number with at most 15 digits');
   // Without this check, misspelling `returned` would make the operation pending, and any result would pass.
-  if (returned === undefined && fields['result'] !== undefined && (outcome ?? 'ok') === 'ok')
+  if (returned === undefined && (outcome ?? 'ok') === 'ok')
     throw invalid('returned', 'the return time, or null if the operation is pending');
   const isOpen = returned === null || returned === undefined || outcome === 'unknown';
   if (!isOpen && !(isTime(returned) && returned >= invoked))

@@ -2,9 +2,10 @@
  * Converts parsed operations to transactions. A committed transaction's steps come from its completion event, because
  * that includes the results.
  */
+import { canonicalText } from '../history/canonical-text.ts';
 import { describeValue } from '../history/describe-operation.ts';
 import { MalformedHistory } from '../history/malformed-history.ts';
-import type { Transaction, TransactionStep } from '../transactions/transaction.ts';
+import { nameOf, type Anomaly, type Transaction, type TransactionStep } from '../transactions/transaction.ts';
 import type { ParsedOperation } from './history-event.ts';
 
 const OUTCOMES = { ok: 'committed', fail: 'aborted', info: 'unknown', open: 'unknown' } as const;
@@ -34,6 +35,27 @@ export function toTransactions(parsed: readonly ParsedOperation[]): Transaction[
       line,
     };
   });
+}
+
+/** Returns an anomaly for the first committed transaction whose reply has other steps than its request. */
+export function findMalformedReply(parsed: readonly ParsedOperation[]): Anomaly | undefined {
+  const outline = (steps: readonly unknown[], line: number): string =>
+    canonicalText(steps.map((step) => readStep(step, false, line)));
+  const wrong = parsed.find(
+    ({ outcome, argument, result, line }) =>
+      outcome === 'ok' &&
+      Array.isArray(argument) &&
+      Array.isArray(result) &&
+      outline(argument, line) !== outline(result, line),
+  );
+  if (wrong === undefined) return undefined;
+  const transactions = toTransactions([wrong]);
+  const steps = `asked for ${describeValue(wrong.argument)}, but got ${describeValue(wrong.result)}`;
+  return {
+    name: 'malformed-reply',
+    transactions,
+    explanation: `malformed-reply: ${nameOf(transactions[0]!)} ${steps}.`,
+  };
 }
 
 function readStep(step: unknown, isCommitted: boolean, line: number): TransactionStep {

@@ -2,16 +2,16 @@
  * Finds anomalies in transactional histories, as Elle does. Every reported anomaly is real, but a history can violate a
  * model even if no anomaly is found.
  */
-import { CONSISTENCY_MODELS, forbids, type ConsistencyModel } from './consistency-models.ts';
+import { CONSISTENCY_MODELS, forbids, type ConsistencyModel, type TransactionLevel } from './consistency-models.ts';
 import { DependencyGraph } from './dependency-graph.ts';
 import { inferListVersions } from './list-append.ts';
 import { inferRegisterVersions } from './read-write-register.ts';
 import { searchModel } from './register-levels.ts';
 import { describeRepeatedWrite, type Anomaly, type Transaction } from './transaction.ts';
 
-export interface AnomalyOptions {
+export interface AnomalyOptions<Model = ConsistencyModel> {
   /** The consistency model to check against. Default: `strict-serializable`. */
-  readonly model?: ConsistencyModel;
+  readonly model?: Model;
   /** Maximum number of steps to spend searching for a transaction order. Default: 1,000,000. */
   readonly maxSteps?: number;
 }
@@ -43,7 +43,10 @@ export interface Inference {
  * const check = (transactions: Parameters<typeof checkListAppend>[0]) =>
  *   checkListAppend(transactions, { model: 'snapshot-isolation' }).verdict;
  */
-export function checkListAppend(transactions: readonly Transaction[], options: AnomalyOptions = {}): AnomalyReport {
+export function checkListAppend(
+  transactions: readonly Transaction[],
+  options: AnomalyOptions<ConsistencyModel | TransactionLevel> = {},
+): AnomalyReport {
   return findAnomalies(transactions, inferListVersions, options);
 }
 
@@ -68,7 +71,7 @@ export function checkReadWriteRegister(
 function findAnomalies(
   transactions: readonly Transaction[],
   infer: (transactions: readonly Transaction[], inference: Inference) => void,
-  { model = 'strict-serializable' }: AnomalyOptions,
+  { model = 'strict-serializable' }: AnomalyOptions<ConsistencyModel | TransactionLevel>,
 ): AnomalyReport {
   const anomalies: Anomaly[] = [];
   const notes: string[] = [];

@@ -55,6 +55,9 @@ export const TRANSACTION_LEVELS = [
 /** An isolation level. The `strong-session` ones respect each client's order, and the other strong ones real time. */
 export type TransactionLevel = (typeof TRANSACTION_LEVELS)[number];
 
+/** Every level that a history of lists can be checked for. */
+export const LIST_APPEND_LEVELS = [...new Set([...CONSISTENCY_MODELS, ...TRANSACTION_LEVELS])];
+
 export function forbids(model: ConsistencyModel | TransactionLevel, anomaly: string): boolean {
   const [isolation, order] = ORDERED_MODELS[model as keyof typeof ORDERED_MODELS] ?? [model, ''];
   const neededOrder = ORDERS.findLast((suffix) => anomaly.endsWith(suffix))!;
