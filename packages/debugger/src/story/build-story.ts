@@ -100,7 +100,9 @@ export function buildStory(model: RunModel, options: StoryOptions = {}): BuiltSt
   const { events, ending } = narration;
   const steps = new Steps(model, narration);
   const composed = composeStory(gatherFacts(steps, foundIn !== undefined));
-  const { lines, values, overlap, disk, focus, rival } = withException(composed, violation);
+  const { lines: written, values, overlap, disk, focus, rival } = withException(composed, violation);
+  // Narrating the states may have revealed secrets that weren't known when the trace was recorded.
+  const lines = written.map((line) => ({ ...line, text: ending.mask(line.text) }));
   const named = new Set([...violation.nodes, ...lines.map(({ node }) => node)]);
   const isUp = (name: string): boolean => ending.isUp[nodes.names.indexOf(name)]!;
   // Omit processes that are down: a crash already has its own line, and a finished client doesn't need one.

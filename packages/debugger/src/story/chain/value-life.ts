@@ -165,7 +165,7 @@ function lastLossesIn(moves: readonly Move[]): Move[] {
 function readOperations({ narration }: Steps) {
   const lines = narration.events.flatMap((event) => event.lines);
   const started: any[] = lines.filter(({ kind }) => kind === 'invoke').map(({ data }) => data);
-  const byOperation = new Map(started.map(({ id, operation }) => [id, leavesOf(operation?.value)]));
+  const byOperation = new Map(started.map(({ id, operation }) => [id, leavesOf(writtenBy(operation))]));
   const written = [...byOperation.values()].flat().filter((value) => value !== undefined);
   const isUnique = (value: unknown): boolean =>
     (typeof value === 'string' || Number(value) >= MIN_NUMBER) && written.filter((each) => each === value).length === 1;
@@ -175,6 +175,12 @@ function readOperations({ narration }: Steps) {
     return ended.flatMap(({ data }: any) => [...(byOperation.get(data.id) ?? []), data.result]).filter(isUnique);
   };
   return { valuesAt, written };
+}
+
+/** Returns what an operation writes. A transaction's steps also name their action and key, which aren't values. */
+function writtenBy(operation: { readonly f?: unknown; readonly value?: unknown } | undefined): unknown {
+  const { f, value } = operation ?? {};
+  return f === 'txn' && Array.isArray(value) ? value.map((step) => step?.[2]) : value;
 }
 
 /** Returns the last id that disappeared from this node's state but is still in another node's, if any. */
