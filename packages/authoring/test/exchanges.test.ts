@@ -187,6 +187,10 @@ describe('a loop during a fault that lasts until after the run', () => {
     expect(remarks).toMatchObject([{ seen: expect.stringContaining('may be waiting for a fault on another node') }]);
   });
 
+  it('is a warning if the other server is back just before the run ends', () => {
+    expect(runDuring(pause(2, 900_000))).toMatchObject({ violations: [], remarks: [{ kind: 'warning' }] });
+  });
+
   it('is a violation if it goes on once the other server is back', () => {
     expect(runDuring(pause(2, 500_000)).violations).toMatchObject([{ nodes: ['peer1', 'peer2'] }]);
   });

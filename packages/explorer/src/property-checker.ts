@@ -160,7 +160,7 @@ class SearchView implements WorldView {
   stateOf = (node: NodeId): unknown => this.#states.snapshotOf(this.#shown[node]!).state;
   isUp = (): boolean => true;
   isInterrupted = (): boolean => false;
-  isRestarting = (): boolean => false;
+  hasStoppedItself = (): boolean => false;
   isLost = (): boolean => false;
   isPaused = (): boolean => false;
   queueLengthOf = (): number => 0;

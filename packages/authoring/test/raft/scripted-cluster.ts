@@ -37,7 +37,7 @@ export class ScriptedCluster {
     nameOf: (node: number) => `n${node + 1}`,
     stateOf: (node: number) => this.views[node],
     isUp: (node: number) => !this.down.has(node),
-    isRestarting: (node: number) => this.restarting.has(node),
+    hasStoppedItself: (node: number) => this.restarting.has(node),
     bootCountOf: (node: number) => this.#boots[node],
     durableDiskOf: (node: number) => ({ readCell: () => this.disks[node] }),
     monotonicClockOf: () => 0,

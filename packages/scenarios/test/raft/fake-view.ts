@@ -209,7 +209,7 @@ class FakeView implements WorldView {
     return this.#cluster.timerDelayedAtMicros;
   }
 
-  isRestarting(): boolean {
+  hasStoppedItself(): boolean {
     return false;
   }
 

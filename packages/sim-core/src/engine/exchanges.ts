@@ -110,6 +110,8 @@ export interface ExchangeState {
   readonly followed: Map<number, Exchange>;
   /** For each message chain that was already examined, the length at which to examine it again. */
   readonly postponed: Map<number, number>;
+  /** The message chains that looped for a while during a fault on another node. */
+  readonly waited: Set<number>;
   readonly faults: NotedFault[];
 }
 
@@ -119,7 +121,7 @@ export function nameRoute(from: string, type: string): string {
 }
 
 export class ExchangeWatch {
-  state: ExchangeState = { followed: new Map(), postponed: new Map(), faults: [] };
+  state: ExchangeState = { followed: new Map(), postponed: new Map(), waited: new Set(), faults: [] };
   readonly #world: World;
   readonly #clients: readonly Target[];
   readonly #options: ExchangeOptions;
@@ -213,9 +215,13 @@ export class ExchangeWatch {
   /** Checks the message exchanges that are still active when the run ends. */
   finish(): void {
     if (this.#world.nowMicros < (this.#options.endMicros ?? Infinity)) return;
-    for (const exchange of this.state.followed.values())
-      if (exchange.hops - exchange.firstHops >= COMPARED_EVENTS && this.#countInFlight(exchange) > 0)
-        this.#judgeLoop(exchange, exchange.hasWritten || this.#awaitsTimer(exchange));
+    const { followed, waited } = this.state;
+    for (const exchange of followed.values()) {
+      // The fault may have ended too recently to tell whether the loop was waiting for it.
+      const mayHaveWaited = !isLong(exchange) && waited.has(exchange.origin);
+      if ((isLong(exchange) || mayHaveWaited) && this.#countInFlight(exchange) > 0)
+        this.#judgeLoop(exchange, mayHaveWaited || exchange.hasWritten || this.#awaitsTimer(exchange));
+    }
   }
 
   /** Whether a node in the message loop has a long-pending timer, which might break the loop if the run continued. */
@@ -230,7 +236,7 @@ export class ExchangeWatch {
   #sample(): void {
     const { queue, eventCount } = this.#world;
     const { origin, hops, source: from, node: to } = queue;
-    const { followed, postponed } = this.state;
+    const { followed, postponed, waited } = this.state;
     const isOnLink = queue.kind === MESSAGE && from !== to;
     this.#samples[(eventCount / SAMPLE_EVENTS) % RECENT_SAMPLES] = isOnLink ? { from, to, origin, hops } : undefined;
     if (followed.size === 0 && hops < LONG_HOPS && !this.#isCrowded) return;
@@ -239,6 +245,7 @@ export class ExchangeWatch {
       const isSilent = eventCount - exchange.lastEventIndex > SILENT_EVENTS + queue.size;
       const exposure = this.#exposureOf(exchange.members);
       const isSteady = this.#isCrowded || (this.#isAfterFaults(exposure) && exposure === exchange.exposure);
+      if (exchange.exposure === 'other' && isLong(exchange)) waited.add(exchange.origin);
       if (isSilent || !isSteady) followed.delete(exchange.origin);
     }
     const leastHops = postponed.get(origin) ?? (this.#isCrowded ? 2 : LONG_HOPS);
@@ -369,6 +376,11 @@ export class ExchangeWatch {
     const after = fault === undefined ? '' : `, after the ${fault.name} at ${formatMicros(fault.atMicros)}`;
     return `The chain goes back to ${start}${after}`;
   }
+}
+
+/** Whether a chain has been watched for long enough to call it a loop. */
+function isLong({ hops, firstHops }: Exchange): boolean {
+  return hops - firstHops >= COMPARED_EVENTS;
 }
 
 /** Returns the sender-receiver pairs that are part of a cycle. Empty if messages only flow one way. */

@@ -49,9 +49,9 @@ export class View implements WorldView {
     return this.#node(node).isInterrupted;
   }
 
-  isRestarting(node: NodeId): boolean {
-    const { isRestarting, downCount } = this.#node(node);
-    return isRestarting && downCount === 1;
+  hasStoppedItself(node: NodeId): boolean {
+    const { isRestarting, hasExited, hasExitedCleanly, downCount } = this.#node(node);
+    return (isRestarting || (hasExited && hasExitedCleanly)) && downCount === 1;
   }
 
   isLost(node: NodeId): boolean {

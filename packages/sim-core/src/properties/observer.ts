@@ -28,8 +28,11 @@ export interface WorldView {
   isUp(node: NodeId): boolean;
   /** Whether a state machine is down because a fault stopped it mid-handler, so that its state may be inconsistent. */
   isInterrupted(node: NodeId): boolean;
-  /** Whether the node is only down because its program has exited or hit a disk error, and it's about to restart. */
-  isRestarting(node: NodeId): boolean;
+  /**
+   * Whether the node is only down because its program has ended, and either it's about to restart, or it exited with
+   * code 0. A failure that its restart policy keeps down doesn't count.
+   */
+  hasStoppedItself(node: NodeId): boolean;
   /** Whether a `lost-member` fault has shut the node down permanently. */
   isLost(node: NodeId): boolean;
   isPaused(node: NodeId): boolean;

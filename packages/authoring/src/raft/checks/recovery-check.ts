@@ -22,9 +22,9 @@ function isHealthy(run: WatchedRun, node: number): boolean {
   return isKnown && !hasLostData && run.isUp(node);
 }
 
-/** Whether a node that is down has to come back. Only a damaged disk excuses one that stops after every restart. */
+/** Whether a node that is down has to come back. Only a damaged disk excuses one that stops by itself. */
 function isExpectedBack(run: WatchedRun, node: number): boolean {
-  return run.world.isRestarting(run.reader.firstId + node) && !run.hadDiskFault(node);
+  return run.world.hasStoppedItself(run.reader.firstId + node) && !run.hadDiskFault(node);
 }
 
 function hasAllMembers(run: WatchedRun, leader: KnownNode): boolean {

@@ -145,7 +145,7 @@ export function checkMembersRejoined(run: RaftRun, quietIndex: number): void {
 }
 
 function checkRejoined({ view, memory, report }: RaftRun, node: NodeId): void {
-  const isStuck = view.isUp(node) ? !memory.hasAccepted[node] : view.isRestarting(node);
+  const isStuck = view.isUp(node) ? !memory.hasAccepted[node] : view.hasStoppedItself(node);
   if (!isStuck || hasLostDisk(view, node) || hasCorruptCell(view, node)) return;
   const seen = view.isUp(node) ? 'it has accepted no entries' : 'it stops again after every restart';
   report.violation(MEMBERS_REJOIN, `${view.nameOf(node)} rejoins the cluster once faults have stopped`, seen, [node]);

@@ -137,6 +137,7 @@ export function endProgram(node: SimNode, world: World, reason: ProgramEnd): voi
   const staysDown = isExit ? !node.restartsAfter(hasFailed ? 1 : reason.code) : world.faults.calls.willRestart(node);
   if (staysDown && !isReplaced) {
     node.hasExited = true;
+    node.hasExitedCleanly = isExit && reason.code === 0 && !hasFailed;
     return;
   }
   const tie = world.streams.stream(`schedule/restart/${node.name}`).next() >>> 12;

@@ -73,6 +73,8 @@ export class SimNode {
   expectedExitCount = 0;
   /** Whether the program exited and its restart policy keeps it down. This counts toward `downCount`. */
   hasExited = false;
+  /** If `hasExited` is set, whether the exit code was 0. */
+  hasExitedCleanly = false;
   /** Whether the program has ended by itself, and its restart is scheduled. This counts toward `downCount`. */
   isRestarting = false;
   /** Whether the node was due to restart while it was paused. If so, it boots when the pause ends. */
@@ -224,6 +226,7 @@ export class SimNode {
       bootMicros: this.bootMicros,
       expectedExitCount: this.expectedExitCount,
       hasExited: this.hasExited,
+      hasExitedCleanly: this.hasExitedCleanly,
       isRestarting: this.isRestarting,
       hasPower: this.hasPower,
       isLost: this.isLost,
