@@ -11,6 +11,7 @@ import {
 } from '@barksim/checkers/internal';
 import { ContractError, formatMicros, type Micros, type OperationRecord, type WorldView } from '@barksim/sim-core';
 import * as s from '@barksim/sim-core/schema';
+import { isReadyMadeClient } from '../clients/client-program.ts';
 import { holdsLock } from '../clients/clients.ts';
 import { DURATION, limitToMicros, type Duration } from '../duration.ts';
 import type { NodeView } from '../node-view.ts';
@@ -45,6 +46,7 @@ const SEQUENTIAL = {
  * const checks = [linearizable()];
  */
 export function linearizable(model?: Specification): Check {
+  checkModel(model, 'linearizable()');
   return checkOf(
     historyProperty(LINEARIZABLE, (run) => linearizability(model ?? modelOfClients(LINEARIZABLE.name, run))),
   );
@@ -64,6 +66,7 @@ function linearizability(model: Specification): HistoryChecker {
  * const checks = [sequentiallyConsistent()];
  */
 export function sequentiallyConsistent(model?: Specification): Check {
+  checkModel(model, 'sequentiallyConsistent()');
   return checkOf(
     historyProperty(SEQUENTIAL, (run) => {
       const specification = model ?? modelOfClients(SEQUENTIAL.name, run);
@@ -91,6 +94,7 @@ function checkSequentialOrder(operations: readonly Operation[], model: Specifica
  * const checks = [noLostWrites()];
  */
 export function noLostWrites(model?: Specification): Check {
+  checkModel(model, 'noLostWrites()');
   const name = 'no acknowledged write is lost';
   const property = historyProperty({ name, harm: 'loss' }, (run) => {
     const specification = model ?? modelOfClients(name, run);
@@ -119,7 +123,7 @@ export function noLostWrites(model?: Specification): Check {
  * Checks that transactions have the same effect as if each ran at one instant between its request and its response
  * (strict serializability). Use it with `transactionClients`. A transaction that timed out may commit later.
  *
- * Pass `level` if your database promises less. Only the `strict` level and `strong-snapshot-isolation` respect real
+ * Pass `level` if your database promises less. Only `strict-serializable` and `strong-snapshot-isolation` respect real
  * time. The others allow stale reads, and so they can't tell a lost write from a late one.
  *
  * @example
@@ -140,12 +144,21 @@ export function serializable(options: { readonly level?: TransactionLevel } = {}
         ? 'each transaction takes effect at one instant between its request and its response'
         : `the transactions satisfy the level '${level}'`,
   } as const;
-  return checkOf(
-    historyProperty(described, () => ({
-      model: LIST_TRANSACTIONS,
-      check: (operations, refused) => checkTransactions(operations, refused, level),
-    })),
-  );
+  const property = historyProperty(described, () => ({
+    model: LIST_TRANSACTIONS,
+    check: (operations, refused) => checkTransactions(operations, refused, level),
+  }));
+  return checkOf({ ...property, applies: (moment) => hasCompleted()(moment) && !abortsAllOfAKind(moment) });
+}
+
+/** Whether every transaction with a read was aborted, or every one with a write. The others can't show an anomaly. */
+function abortsAllOfAKind({ history }: Moment): boolean {
+  const hasStep = (f: string, wanted: OperationRecord['outcome']): boolean =>
+    history.operations.some(
+      ({ outcome, operation: { value } }) =>
+        outcome === wanted && Array.isArray(value) && value.some((step) => step?.[0] === f),
+    );
+  return ['r', 'append'].some((f) => hasStep(f, 'failed') && !hasStep(f, 'ok'));
 }
 
 /**
@@ -167,9 +180,11 @@ export function mutualExclusion(): Check {
       history.operations.some(
         ({ operation, client }) => operation.f === 'acquire' && view.stateOf(client)?.last !== undefined,
       ),
-    check(nodes) {
-      const all = Object.values(nodes as Record<string, NodeView | readonly NodeView[]>).flat();
-      const holders = all.filter(({ isUp, state }) => isUp && state?.last !== undefined && holdsLock(state));
+    check(nodes: Record<string, NodeView | readonly NodeView[]>, _moment, { programs }) {
+      const clients = Object.keys(programs).flatMap((group) =>
+        isReadyMadeClient(programs[group]!) ? nodes[group]! : [],
+      );
+      const holders = clients.filter(({ isUp, state }) => isUp && holdsLock(state));
       return holders.length > 1 ? { seen: `${holders.map(({ name }) => name).join(' and ')} hold it` } : undefined;
     },
   });
@@ -284,6 +299,11 @@ function historyProperty(
     applies: hasCompleted(),
     check: (_nodes, { view }, run) => judgeHistory(view, checkerFor(run)),
   };
+}
+
+function checkModel(model: Specification | undefined, owner: string): void {
+  if (model === undefined || typeof model?.apply === 'function') return;
+  throw new ContractError(`invalid argument to ${owner}: expected nothing, or a model such as keyValue()`);
 }
 
 function modelOfClients(property: string, { programs }: RunFacts): Specification {

@@ -2,6 +2,7 @@
 import { casRegister, counter, keyValue, mutex, queue, setModel } from '@barksim/checkers';
 import { describeValue } from '@barksim/checkers/internal';
 import type { ClientMix, Narrator, RandomStream, Typed } from '@barksim/sim-core';
+import * as s from '@barksim/sim-core/schema';
 import type { Program } from '../program.ts';
 import {
   createClient,
@@ -16,6 +17,8 @@ type Client<Message extends Typed> = Program<ClientState, Message>;
 interface Request<Type extends string> extends ClientRequest {
   readonly type: Type;
 }
+
+const KEYS_OPTION = s.object({ keys: s.nonEmpty(s.listOf(s.text), 'at least one key') });
 
 /** A request sent by `storeClients`. */
 export type StoreRequest =
@@ -40,6 +43,7 @@ export function storeClients<Message extends Typed>({
   keys,
   ...options
 }: ClientOptions<StoreRequest, Message> & { readonly keys?: readonly string[] }): Client<Message> {
+  s.checkOptions({ keys }, KEYS_OPTION, 'the clients');
   return createClient(
     {
       records: keyValue(),
@@ -264,6 +268,7 @@ export function transactionClients<Message extends Typed>({
   keys = ['x', 'y', 'z'],
   ...options
 }: ClientOptions<TransactionRequest, Message> & { readonly keys?: readonly string[] }): Client<Message> {
+  s.checkOptions({ keys }, KEYS_OPTION, 'the clients');
   return createClient(
     {
       records: 'transactions',

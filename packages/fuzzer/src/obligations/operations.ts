@@ -28,7 +28,10 @@ export function anyOperationSucceeds(tested: Tested): Obligation {
   return { rule, missing: isMet ? undefined : `No client operation succeeded (${describeOutcomes(all)}).` };
 }
 
-/** Requires a campaign's clients to start operations, and each kind of operation to return a result at least once. */
+/**
+ * Requires a campaign's clients to start operations, and each kind of operation to return a result at least once. If the
+ * clients declare a data type (`hasClients`), a refusal isn't a result, because history checks ignore it.
+ */
 export function operationObligations(tested: Tested, hasClients: boolean): Obligation[] {
   const kinds = Object.entries(totalOf(tested).operations);
   if (kinds.length === 0) return hasClients ? [{ rule, missing: 'The clients did not start any operations.' }] : [];
@@ -39,7 +42,7 @@ export function operationObligations(tested: Tested, hasClients: boolean): Oblig
     return {
       rule,
       subject: kind,
-      missing: 'ok' in outcomes || 'failed' in outcomes ? undefined : missing,
+      missing: 'ok' in outcomes || ('failed' in outcomes && !hasClients) ? undefined : missing,
       pending: `a result for ${kind}`,
     };
   });
