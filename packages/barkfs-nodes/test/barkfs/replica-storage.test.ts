@@ -1,10 +1,9 @@
 import { payloadText } from '@barksim/sim-core';
 import { DiskError } from '@barksim/authoring/protocols';
-import { replicaCellName } from '../../src/barkfs/chunk-server/replica-log.ts';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { makeChunkServerProgram } from '../../src/barkfs/chunk-server/chunk-server-program.ts';
 import type { ChunkServerState } from '../../src/barkfs/chunk-server/chunk-server-state.ts';
-import { REPLICA_LOG } from '../../src/barkfs/chunk-server/replica-log.ts';
+import { isReplicaCell, REPLICA_LOG, replicaCellName } from '../../src/barkfs/chunk-server/replica-log.ts';
 import type { BarkfsMessage } from '../../src/barkfs/messages.ts';
 import { makeBarkfsOptions } from '../../src/barkfs/options.ts';
 import { OutboxHost, settle, type SentMessage } from './outbox-host.ts';
@@ -119,6 +118,18 @@ describe('replicas on disk', () => {
     host.disk.damageRecord(REPLICA_LOG, 1, 'ECORRUPT');
     expect(boot()).toMatchObject([{ message: { type: 'register', replicas: [] } }]);
     expect(host.disk.fileNames()).toEqual([]);
+  });
+
+  it("don't come back from a checkpoint if the server stops right after it has dropped a corrupt log", () => {
+    deliver(create(), MASTER);
+    host.monotonicMicros += OPTIONS.checkpointMicros;
+    tick();
+    deliver(mutation(0, 'abc'), PEER);
+    host.disk.damageRecord(REPLICA_LOG, host.disk.log(REPLICA_LOG).lastIndex, 'ECORRUPT');
+    expect(host.disk.cellNames().filter(isReplicaCell)).toHaveLength(1);
+    // This boot ends before its first sync.
+    makeChunkServerProgram().start(host, OPTIONS);
+    expect(host.disk.cellNames().filter(isReplicaCell)).toEqual([]);
   });
 
   it("are eventually compacted out of an idle server's log", () => {

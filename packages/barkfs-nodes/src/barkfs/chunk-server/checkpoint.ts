@@ -88,6 +88,9 @@ export function recoverReplicas(context: ServerContext): boolean {
   const isReadable = replayLog(context, checkpoints);
   if (!isReadable) {
     state.replicas.clear();
+    // The cells have to go first. Without the log, they would bring back replicas that lack acknowledged writes.
+    for (const handle of checkpoints.keys()) disk.cell(replicaCellName(handle)).remove();
+    disk.barrier();
     log.compactTo(log.lastIndex + 1);
   }
   const files = new Set(Array.from(state.replicas.values(), ({ file }) => file));

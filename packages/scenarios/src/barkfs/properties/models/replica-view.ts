@@ -21,7 +21,8 @@ export interface ReplicaWithData extends StoredReplica {
   readonly data: Bytes;
 }
 
-type DiskView = Pick<DurableView, 'readCell' | 'logFirstIndex' | 'logLastIndex' | 'getRecord' | 'readPayload'>;
+type DiskView = Pick<DurableView, 'readCell' | 'logFirstIndex' | 'logLastIndex' | 'getRecord' | 'readPayload'> &
+  Partial<Pick<DurableView, 'recordError'>>;
 
 /** Returns a replica's metadata, including changes that aren't durable yet. */
 export function findReplica(view: WorldView, server: NodeId, handle: ChunkHandle): StoredReplica | undefined {
@@ -98,7 +99,9 @@ function recover(disk: DiskView, handle: ChunkHandle): Recovered {
   const lastIndex = disk.logLastIndex(REPLICA_LOG);
   for (let index = disk.logFirstIndex(REPLICA_LOG); index <= lastIndex; index += 1) {
     const record: ReplicaRecord | undefined = disk.getRecord(REPLICA_LOG, index);
-    // A server discards an incomplete record and everything after it.
+    // A server discards an incomplete record and everything after it, and all its replicas if a record is corrupt.
+    if (record === undefined && disk.recordError?.(REPLICA_LOG, index) === 'ECORRUPT')
+      return { replica: undefined, mutations: [] };
     if (record === undefined) break;
     if (handleOf(record) !== handle) continue;
     if (record.type === 'mutated') mutations.push([index, record]);
