@@ -83,7 +83,7 @@ describe('a file of transactions', () => {
     expect(anomalies!.length).toBeGreaterThan(1);
   });
 
-  it('fails if a reply has other steps than its request', () => {
+  it('fails if a reply and its request have different steps', () => {
     const line = {
       client: 1,
       f: 'txn',

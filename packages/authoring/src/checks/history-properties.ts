@@ -144,14 +144,18 @@ export function serializable(options: { readonly level?: TransactionLevel } = {}
         ? 'each transaction takes effect at one instant between its request and its response'
         : `the transactions satisfy the level '${level}'`,
   } as const;
-  const property = historyProperty(described, () => ({
+  const checker: HistoryChecker = {
     model: LIST_TRANSACTIONS,
     check: (operations, refused) => checkTransactions(operations, refused, level),
-  }));
-  return checkOf({ ...property, applies: (moment) => hasCompleted()(moment) && !abortsAllOfAKind(moment) });
+  };
+  // If all reads or all writes were aborted, a pass says nothing, but a violation still counts.
+  const isTelling = (moment: Moment): boolean =>
+    !abortsAllOfAKind(moment) || judgeHistory(moment.view, checker) !== undefined;
+  const property = historyProperty(described, () => checker);
+  return checkOf({ ...property, applies: (moment) => hasCompleted()(moment) && isTelling(moment) });
 }
 
-/** Whether every transaction with a read was aborted, or every one with a write. The others can't show an anomaly. */
+/** Whether every transaction with a read was aborted, or every one with a write. */
 function abortsAllOfAKind({ history }: Moment): boolean {
   const hasStep = (f: string, wanted: OperationRecord['outcome']): boolean =>
     history.operations.some(

@@ -187,7 +187,11 @@ export function createClient<Request extends ClientRequest, Message extends Type
     if (typeof id !== typeof state.current.id) noteIdType(node, typeof id, typeof state.current.id);
     if (state.current.id !== id) return;
     node.cancelTimer(state.retryTimer);
-    if (outcome === 'ok' && state.reading !== null) delete state.unread![state.reading];
+    if (outcome !== 'retry' && state.reading !== null) {
+      delete state.unread![state.reading];
+      // A refused read is repeated after the others.
+      if (outcome === 'refused') state.unread![state.reading] = { ...state.current };
+    }
     if (outcome === 'retry') {
       // Don't retry immediately, or each duplicate of the reply would trigger another request.
       state.retryTimer = node.after(MILLISECOND, 'retry');

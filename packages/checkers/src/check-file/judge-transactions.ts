@@ -18,13 +18,19 @@ export function judgeTransactions(
   options: CheckFileOptions,
 ): Judgment {
   // This comes first because it throws if the file itself is invalid.
-  const judgment = judgeReplies(prepared, model, options);
+  const judgment = judgeIsolation(prepared, model, options);
   const malformed = findMalformedReply(prepared.file.parsed);
-  return malformed ? { verdict: 'violation', ...evidenceOf(malformed), anomalies: [malformed.name] } : judgment;
+  return malformed
+    ? { ...judgment, verdict: 'violation', ...evidenceOf(malformed), anomalies: [malformed.name] }
+    : judgment;
 }
 
 /** Checks the transactions as their replies describe them. */
-function judgeReplies({ file, level }: PreparedHistory, model: TransactionModel, options: CheckFileOptions): Judgment {
+function judgeIsolation(
+  { file, level }: PreparedHistory,
+  model: TransactionModel,
+  options: CheckFileOptions,
+): Judgment {
   const transactions = file.transactions ?? toTransactions(file.parsed);
   const checkModel = checkerFor(model, level ?? 'strict-serializable', options);
   if (checkModel === undefined)

@@ -37,7 +37,7 @@ export function toTransactions(parsed: readonly ParsedOperation[]): Transaction[
   });
 }
 
-/** Returns an anomaly for the first committed transaction whose reply has other steps than its request. */
+/** Returns an anomaly for the first committed transaction whose reply and request have different steps. */
 export function findMalformedReply(parsed: readonly ParsedOperation[]): Anomaly | undefined {
   const outline = (steps: readonly unknown[], line: number): string =>
     canonicalText(steps.map((step) => readStep(step, false, line)));

@@ -2,7 +2,7 @@
  * Checks that the cluster recovers after the faults. The nodes only need to agree once, at any time, because under load
  * there is usually some follower lagging behind.
  */
-import { findFaultDefinition, type Micros } from '@barksim/sim-core';
+import { findFaultDefinition, type AnyFault, type Micros } from '@barksim/sim-core';
 import type { KnownNode } from './known-node.ts';
 import { allOf, has, isQuorum } from '../quorums.ts';
 import type { WatchedRun } from './watched-run.ts';
@@ -22,6 +22,16 @@ function isHealthy(run: WatchedRun, node: number): boolean {
   return isKnown && !hasLostData && run.isUp(node);
 }
 
+/** Bit rot that is never repaired only takes out its own node, so the others still have to recover. */
+function isLastingRot(fault: AnyFault): boolean {
+  return fault.kind === 'bit-rot' && (fault as { until?: Micros }).until === undefined;
+}
+
+/** Whether the node may never catch up, because of the state of its disk. */
+function isDamaged(run: WatchedRun, node: number): boolean {
+  return run.memory.nodes[node]!.hasLostData || run.hadFault(node, isLastingRot);
+}
+
 /** Whether a node that is down has to come back. Only a damaged disk excuses one that stops by itself. */
 function isExpectedBack(run: WatchedRun, node: number): boolean {
   return run.world.hasStoppedItself(run.reader.firstId + node) && !run.hadDiskFault(node);
@@ -32,7 +42,7 @@ function hasAllMembers(run: WatchedRun, leader: KnownNode): boolean {
   // A new leader might not learn what is committed until the next client request (§8).
   const goal = Math.min(recoveryIndex!, leader.commitIndex ?? -1);
   return nodes.every((known, node) => {
-    if (!has(allOf(leader.members), node) || known.hasLostData) return true;
+    if (!has(allOf(leader.members), node) || isDamaged(run, node)) return true;
     if (!run.isUp(node)) return !isExpectedBack(run, node);
     const index = known.lastApplied ?? known.commitIndex ?? -1;
     return known.isKnown && known.term === leader.term && known.role !== 'candidate' && index >= goal;
@@ -47,13 +57,14 @@ export function canRecover(run: WatchedRun): boolean {
   const isCutOff = run.world.startedFaults.some((fault) => {
     const definition = findFaultDefinition(fault.kind);
     const { family, isMomentary = false } = definition ?? {};
-    // Bit rot strikes once, even if nothing ever repairs it.
-    const isEndless = !isMomentary && fault.kind !== 'bit-rot' && (fault as { until?: Micros }).until === undefined;
+    const isEndless = !isMomentary && !isLastingRot(fault) && (fault as { until?: Micros }).until === undefined;
     // A clock that is merely wrong doesn't keep a node from working.
     if (family === 'clocks') return isEndless && (definition!.impairs?.(fault).length ?? 0) > 0;
     return isEndless && (family !== 'processes' || fault.kind === 'pause');
   });
-  const usable = run.nodesWhere((known, node) => (run.isUp(node) || isExpectedBack(run, node)) && !known.hasLostData);
+  const usable = run.nodesWhere(
+    (_known, node) => (run.isUp(node) || isExpectedBack(run, node)) && !isDamaged(run, node),
+  );
   // A node that is waiting to be added might not have a configuration yet.
   const hasQuorum = ({ members }: KnownNode): boolean => members.voters === 0 || isQuorum(usable, members);
   return !isCutOff && run.memory.nodes.every((known, node) => !run.isUp(node) || hasQuorum(known));

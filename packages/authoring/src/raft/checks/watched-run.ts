@@ -171,21 +171,21 @@ export class WatchedRun {
 
   /** Whether a fault may have destroyed data on the node's disk, so that missing data proves nothing. Slow. */
   hadDiskFault(node: number): boolean {
-    return this.#hadFault(node, (fault) => isLikeDamage(fault) || damagesDisk(fault));
+    return this.hadFault(node, (fault) => isLikeDamage(fault) || damagesDisk(fault));
   }
 
   /** Whether a power loss may have kept part of a file's unsynced data, which the node could mistake for damage. */
   mayHaveTornFile(node: number): boolean {
     const isPartial = (survives: unknown): boolean => survives !== 'nothing' && survives !== 'everything';
-    return this.#hadFault(node, (fault) => 'survives' in fault && isPartial(fault.survives));
+    return this.hadFault(node, (fault) => 'survives' in fault && isPartial(fault.survives));
   }
 
   /** Whether a fault may have destroyed data that the node was told was durable. Slow. */
   hadSilentDiskFault(node: number): boolean {
-    return this.#hadFault(node, (fault) => fault.kind !== 'sync-fails' && damagesDisk(fault));
+    return this.hadFault(node, (fault) => fault.kind !== 'sync-fails' && damagesDisk(fault));
   }
 
-  #hadFault(node: number, counts: (fault: AnyFault) => boolean): boolean {
+  hadFault(node: number, counts: (fault: AnyFault) => boolean): boolean {
     const id = this.reader.firstId + node;
     return this.world.startedFaults.some((fault) => counts(fault) && targetsOf(fault).includes(id));
   }
