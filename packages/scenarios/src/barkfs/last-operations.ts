@@ -47,8 +47,8 @@ function describeFailure(
   { operation, outcome, result }: OperationRecord,
   operations: readonly FileOperation[],
 ): string | undefined {
-  // A client may have deleted the shared file.
-  if (operation.f === 'append' && result === 'ENOENT') return undefined;
+  // A client may have deleted the shared file, or put a directory in its place.
+  if (operation.f === 'append' && (result === 'ENOENT' || result === 'EISDIR')) return undefined;
   if (outcome === 'open') return 'never finished';
   if (outcome !== 'ok') return `ended with ${result}`;
   if (operation.f !== 'read') return undefined;

@@ -16,6 +16,8 @@ export interface OperatorTask {
   readonly joint: boolean;
   /** Whether the leader leaves the joint configuration automatically, rather than at the operator's request. */
   readonly autoLeave: boolean;
+  /** Whether to request all aims at once, even if that's unsafe and the leader must refuse. Default: false. */
+  readonly isHasty?: boolean;
   /** The task's timeout. Its last request may still take effect afterward. */
   readonly patienceMicros: Micros;
 }

@@ -126,6 +126,7 @@ function continueTask(state: OperatorState, task: OperatorTask, host: OperatorHo
     return;
   }
   if (next === 'done') next = 'wait';
+  else if (task.isHasty === true && current !== null) next = { steps: state.aims, joint: task.joint };
   state.sequence += 1;
   state.isAnswered = false;
   host.send(state.server, {

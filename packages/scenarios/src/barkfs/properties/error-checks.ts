@@ -6,7 +6,7 @@ import type { Bytes, ClientOperation, Errno, FileId, FileOperation, MasterState 
 import type { Micros, NodeId } from '@barksim/authoring';
 import { payloadText, type OperationRecord } from '@barksim/authoring/protocols';
 import { mayHaveCorruptReplicas } from './models/excuses.ts';
-import { possibleFiles } from './models/file-names.ts';
+import { expectedNames, possibleFiles, type FileName } from './models/file-names.ts';
 import { ledgerOf, type ObserverContext } from './observer-context.ts';
 import { ERRORS_HAVE_CAUSE, FAILURE_HAS_NO_EFFECT } from './property-names.ts';
 
@@ -17,7 +17,7 @@ interface Cause {
 
 const CAUSES: Readonly<Partial<Record<Errno, Cause>>> = {
   EINVAL: { description: 'its arguments are invalid', holds: hasInvalidArguments },
-  ECANCELED: { description: 'it has a precondition', holds: (_, { operation }) => operation.onlyIf !== undefined },
+  ECANCELED: { description: 'its precondition is false', holds: mayMissCondition },
   ENOSPC: {
     description: 'a disk was full',
     holds: ({ view }) => view.startedFaults.some(({ kind }) => kind === 'disk-full'),
@@ -76,6 +76,12 @@ export function dataOf(operation: FileOperation): Bytes {
 /** Returns the part of the data that goes into the first chunk. Clients send the rest only after that part succeeds. */
 function firstPieceOf({ options: { chunkBytes } }: ObserverContext, operation: FileOperation): Bytes {
   return dataOf(operation).slice(0, chunkBytes - (operation.f === 'write' ? operation.offset % chunkBytes : 0));
+}
+
+function mayMissCondition({ state }: ObserverContext, record: OperationRecord): boolean {
+  const heldThroughout = ({ sinceMicros, untilMicros }: FileName): boolean =>
+    sinceMicros < record.invokedAtMicros && untilMicros === null;
+  return record.operation.onlyIf !== undefined && !expectedNames(state.fileNames, record).some(heldThroughout);
 }
 
 export function hasTimedOut(

@@ -11,7 +11,7 @@ import type {
 import { checkUnsuccessfulRead } from './corrupt-read-checks.ts';
 import { checkError, dataOf } from './error-checks.ts';
 import { findMutation, mutationOrder } from './models/chunk-ledger.ts';
-import { dropExpiredNames, possibleFiles } from './models/file-names.ts';
+import { dropExpiredNames, expectedNames, possibleFiles } from './models/file-names.ts';
 import { addNamespaceOperation, checkNamespace } from './namespace-checks.ts';
 import { chunkOf, ledgerOf, type ObserverContext } from './observer-context.ts';
 import { APPEND, NAMESPACE_LINEARIZABLE, READ_FRESHNESS, WRITE_WHOLE } from './property-names.ts';
@@ -75,12 +75,10 @@ function checkRead(context: ObserverContext, record: OperationRecord, result: Re
 }
 
 /** Checks that a change with `onlyIf` only succeeded if that path referred to that file while it was in progress. */
-function checkCondition(
-  { state, report, view }: ObserverContext,
-  { client, operation, invokedAtMicros }: OperationRecord,
-): void {
+function checkCondition({ state, report, view }: ObserverContext, record: OperationRecord): void {
+  const { client, operation, invokedAtMicros } = record;
   const { path, fileId } = operation.onlyIf;
-  const names = state.fileNames.filter((name) => name.path === path && name.fileId === fileId);
+  const names = expectedNames(state.fileNames, record);
   if (names.some(({ untilMicros }) => (untilMicros ?? Infinity) >= invokedAtMicros)) return;
   const seen = `${operation.f} ${operation.path} by ${view.nameOf(client)} succeeded anyway`;
   report.violation(NAMESPACE_LINEARIZABLE, `a change fails unless ${path} refers to file ${fileId}`, seen, [client]);

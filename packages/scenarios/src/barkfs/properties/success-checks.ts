@@ -1,5 +1,5 @@
-/** Checks operations that start after the last fault. They may only fail because of their path, as with `ENOENT`. */
-import type { ChunkHandle, FileOperation } from '@barksim/barkfs-nodes/barkfs';
+/** Checks operations that start after the last fault. They may only fail because of their arguments, as with `ENOENT`. */
+import type { ChunkHandle, FileOperation, MasterState } from '@barksim/barkfs-nodes/barkfs';
 import { formatMicros, SECOND, type Micros } from '@barksim/authoring';
 import type { OperationRecord } from '@barksim/authoring/protocols';
 import { hadDiskFault } from '../../disk-faults.ts';
@@ -38,8 +38,12 @@ export function checkReplacementEnds(
 ): void {
   const waitedMicros = view.nowMicros - Math.max(record.invokedAtMicros, quietFromMicros ?? Infinity);
   if (record.operation.f !== 'replace-master' || waitedMicros < COMMAND_BOUND_MICROS) return;
-  // A new configuration may need every master that is left.
-  if (options.masters.some((master) => !view.isUp(master) || hadDiskFault(view, master))) return;
+  // Only the leaving master may be broken, and only if the other voters are a majority without it.
+  const { clusterSize, spareCount } = (view.stateOf(options.masters[0]!) as MasterState).options;
+  const needed = options.masters.filter(
+    (master) => master !== record.operation.leaving || clusterSize - spareCount < 3,
+  );
+  if (needed.some((master) => !view.isUp(master) || hadDiskFault(view, master))) return;
   report.violation(
     SUCCESS_AFTER_FAULTS,
     `a master is replaced within ${formatMicros(COMMAND_BOUND_MICROS)} of the last fault`,

@@ -57,6 +57,7 @@ export function drawSettings(random: RandomStream): BarkfsSettings {
       rebalanceDifference: random.pick([2, 4, 1_000]),
       // Keep this low so that even short runs take many checkpoints.
       checkpointRecords: 8,
+      checkpointMicros: random.pick([1, 30, 30]) * SECOND,
     },
     raft: {
       snapshotAfterEntries: random.pick([10, 40, 100]),
@@ -64,6 +65,7 @@ export function drawSettings(random: RandomStream): BarkfsSettings {
       snapshotChunkBytes: random.pick([0, 200]),
       snapshotPieceItems: random.pick([4, 1_000]),
       maxInflightMessages: random.pick([4, 1]),
+      maxUncommittedEntries: random.pick([3, 1_000, 1_000]),
       ...drawReadMode(random),
     },
     network: {

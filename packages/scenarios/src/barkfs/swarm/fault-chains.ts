@@ -4,7 +4,7 @@
  */
 import { MILLISECOND, SECOND, type Fault, type Micros, type NodeId, type RandomStream } from '@barksim/authoring';
 import { drawSeries, findFaultDefinition, type Plan } from '@barksim/authoring/protocols';
-import { REPLICA_FILE_PREFIX } from '@barksim/barkfs-nodes/barkfs';
+import { REPLICA_FILE_PREFIX, REPLICA_LOG } from '@barksim/barkfs-nodes/barkfs';
 import { changeWorkloads, clusterOptions, type BarkfsSettings } from '../settings.ts';
 import { QUIET_FROM_MICROS } from './draw-settings.ts';
 
@@ -47,7 +47,7 @@ export function withFaultChains(random: RandomStream, plan: Plan<BarkfsSettings>
   // Scrub often so that the server finds corrupt replicas quickly.
   const settings = { ...busy, options: { ...busy.options, scrubMicros: 100 * MILLISECOND } };
   const { masters, chunkServers } = clusterOptions(settings);
-  const drawChains = random.pick([drawThreeFaults, drawLateMessages]);
+  const drawChains = random.pick([drawThreeFaults, drawThreeFaults, drawLateMessages, drawLateMessages, drawDamage]);
   const faults = [
     ...plan.faults.filter(({ kind }) => ['links', 'clocks'].includes(findFaultDefinition(kind)!.family)),
     ...drawChains({ random, server: random.pick(chunkServers), masters }),
@@ -90,4 +90,17 @@ function drawLateMessages({ random, server, masters }: Target): Fault[] {
   const times = { first: SECOND, gap: [50, 400, MILLISECOND], endMicros: window.until } as const;
   const rot = { kind: 'bit-rot', node: server, filePrefix: REPLICA_FILE_PREFIX } as const;
   return [...faults, ...drawSeries(random, times, ({ at }) => [{ ...rot, at }])];
+}
+
+/** Makes sectors of replicas unreadable, and corrupts the server's log just before it restarts and has to replay it. */
+function drawDamage({ random, server: node }: Target): Fault[] {
+  const times = { first: SECOND, gap: [500, 2_000, MILLISECOND], endMicros: QUIET_FROM_MICROS - 2 * SECOND } as const;
+  return drawSeries(random, times, ({ at }): Fault[] =>
+    random.chance(600_000)
+      ? [{ kind: 'bit-rot', node, filePrefix: REPLICA_FILE_PREFIX, failsReads: true, at, until: at + SECOND }]
+      : [
+          { kind: 'bit-rot', node, logPrefix: REPLICA_LOG, at },
+          { kind: 'kill', nodes: [node], at: at + 1, until: at + 10 * MILLISECOND },
+        ],
+  );
 }

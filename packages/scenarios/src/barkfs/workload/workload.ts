@@ -62,7 +62,7 @@ export interface RandomWorkload {
   readonly writeSpanChunks: number;
   readonly pauseMinMicros: Micros;
   readonly pauseMaxMicros: Micros;
-  /** Probability that an operation has a path that is malformed or reserved, in parts per million. Default: 0. */
+  /** Probability that an operation has a malformed, reserved or unsuitable path, in parts per million. Default: 0. */
   readonly badPathPpm?: number;
   /** No random operation starts after this time, on the client's monotonic clock. */
   readonly stopAtMicros: Micros;
@@ -103,11 +103,16 @@ const LONG_ATTRIBUTE_PPM = 20_000;
 /** Paths that no client may create, move or delete. */
 const BAD_PATHS = ['/', HIDDEN_DIRECTORY, `${HIDDEN_DIRECTORY}/new`, '', 'data-a', '/d/', '/d//e', '/d/.', '/d/..'];
 
+/** Valid paths that usually lead to a file where a directory is expected, or the other way around. */
+const CONFUSING_PATHS = ['/data-a', '/data-a/x', '/f'];
+
 /** Sometimes replaces one of an operation's paths with a bad one. */
 export function withBadPath(operation: ClientOperation, ppm: number, random: RandomStream): ClientOperation {
   if (ppm === 0 || !('path' in operation) || !random.chance(ppm)) return operation;
   const field = 'to' in operation ? random.pick(['path', 'to']) : 'path';
-  return { ...operation, [field]: random.pick(BAD_PATHS) };
+  // An append must not go to a file that clients overwrite.
+  const mayConfuse = operation.f !== 'append' && random.chance(500_000);
+  return { ...operation, [field]: random.pick(mayConfuse ? CONFUSING_PATHS : BAD_PATHS) };
 }
 
 export function drawOperation(

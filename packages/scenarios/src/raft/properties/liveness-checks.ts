@@ -137,17 +137,18 @@ export function checkFinalLiveness(run: RaftRun, quietIndex: number): void {
 /** Checks what `raft/recovery` leaves out: the members whose logs were damaged. */
 export function checkMembersRejoined(run: RaftRun, quietIndex: number): void {
   for (let node = 0; node < run.options.clusterSize; node += 1) {
+    if (!run.view.isUp(node)) continue;
     const { role, commitIndex, configurationIndex, peers }: RaftState = run.view.stateOf(node);
     // A deposed leader's members may be outdated, and a new member may not have had time to reply.
     const isSettled = commitIndex > quietIndex && configurationIndex <= quietIndex;
-    if (run.view.isUp(node) && role === 'leader' && isSettled) for (const peer of peers) checkRejoined(run, peer);
+    if (role === 'leader' && isSettled) for (const peer of peers) checkRejoined(run, peer);
   }
 }
 
 function checkRejoined({ view, memory, report }: RaftRun, node: NodeId): void {
   const isStuck = view.isUp(node) ? !memory.hasAccepted[node] : view.hasStoppedItself(node);
   if (!isStuck || hasLostDisk(view, node) || hasCorruptCell(view, node)) return;
-  const seen = view.isUp(node) ? 'it has accepted no entries' : 'it stops again after every restart';
+  const seen = view.isUp(node) ? 'it has accepted no entries' : 'it has stopped by itself';
   report.violation(MEMBERS_REJOIN, `${view.nameOf(node)} rejoins the cluster once faults have stopped`, seen, [node]);
 }
 

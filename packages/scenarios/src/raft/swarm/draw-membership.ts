@@ -1,6 +1,6 @@
 /**
  * Adds membership changes to 45% of swarm runs. One or two operators add, remove, replace and demote nodes (including
- * the leader), either one at a time or several at once through joint consensus.
+ * the leader), either one at a time or several at once through joint consensus. Some requests are unsafe.
  *
  * Some changes are interrupted by a partition, which can leave two leaders with different configurations (Ongaro 2015).
  */
@@ -54,7 +54,8 @@ function drawTasks(random: RandomStream, clusterSize: number): OperatorTask[] {
     const removed = before?.aims.length === 1 && before.aims[0]!.kind === 'remove' ? before.aims[0]!.node : 'leader';
     const change =
       removed !== 'leader' && random.chance(500_000) ? drawReturn(random, removed) : drawChange(random, clusterSize);
-    tasks.push({ atMicros, ...change, patienceMicros: random.pick([50, 300, 1_000]) * MILLISECOND });
+    const haste = random.chance(150_000) && { isHasty: true, joint: random.chance(300_000) };
+    tasks.push({ atMicros, ...change, ...haste, patienceMicros: random.pick([50, 300, 1_000]) * MILLISECOND });
     atMicros += random.int(0, longestPauseMicros);
   }
   return tasks;

@@ -7,6 +7,7 @@ import { isHidden } from './namespace-model.ts';
 export interface FileName {
   readonly path: string;
   readonly fileId: FileId;
+  readonly sinceMicros: Micros;
   /** When the path stopped referring to this file, or null if it still does. */
   untilMicros: Micros | null;
 }
@@ -22,7 +23,7 @@ export function updateFileNames(names: FileName[], { namespace }: MasterMetadata
   }
   for (const [path, entry] of namespace) {
     if (entry.kind === 'file' && !named.has(path) && !isHidden(path)) {
-      names.push({ path, fileId: entry.fileId, untilMicros: null });
+      names.push({ path, fileId: entry.fileId, sinceMicros: nowMicros, untilMicros: null });
     }
   }
 }
@@ -51,4 +52,9 @@ export function possibleFiles(names: readonly FileName[], record: OperationRecor
   return names.filter(
     (name) => name.path === record.operation.path && (name.untilMicros === null || name.untilMicros >= since),
   );
+}
+
+/** Returns the periods during which the path in an operation's `onlyIf` referred to the expected file. */
+export function expectedNames(names: readonly FileName[], { operation: { onlyIf } }: OperationRecord): FileName[] {
+  return names.filter(({ path, fileId }) => path === onlyIf.path && fileId === onlyIf.fileId);
 }
