@@ -11,7 +11,7 @@ Fuzzes a sample of mutants, or the ones you name. Fails if a mutant that is reco
 const { names, ...options } = readArguments(USAGE, {
   count: { default: 20, describe: 'number of mutants in the sample' },
   first: { default: 0, min: 0, describe: 'where the sample starts in the shuffled list of mutants; it wraps around' },
-  recorded: { default: false, describe: 'only sample the mutants that are recorded as harmless' },
+  recorded: { default: false, describe: 'fuzz all the mutants that are recorded as harmless, instead of a sample' },
   seconds: { default: 60, describe: 'CPU time per mutant' },
   seed: { default: 0, min: 0, describe: 'the first seed' },
   jobs: { default: os.availableParallelism(), describe: 'number of mutants to fuzz in parallel' },
@@ -20,7 +20,7 @@ const [name, ...ids] = names;
 const system = SYSTEMS.find((each) => each === name) ?? refuse(`name the system to mutate\nusage: ${USAGE}`);
 
 const harmless = readJson<Record<string, string>>(HARMLESS_MUTANTS_FILE);
-const all = (await listMutants(system)).filter(({ id }) => !options.recorded || Object.hasOwn(harmless, id));
+const all = await listMutants(system);
 const chosen = ids.length > 0 ? ids.map(findMutant) : sample();
 const trial = { system, firstSeed: options.seed, maxSeeds: Number.MAX_SAFE_INTEGER, seconds: options.seconds };
 console.log(`Fuzzing the original and ${chosen.length} of ${all.length} mutants, for up to ${options.seconds} s each`);
@@ -52,6 +52,7 @@ async function fuzzMutant(mutant: Mutant): Promise<void> {
 }
 
 function sample(): Mutant[] {
+  if (options.recorded) return all.filter(({ id }) => Object.hasOwn(harmless, id));
   return Array.from(
     { length: Math.min(options.count, all.length) },
     (_, at) => all[(options.first + at) % all.length]!,
