@@ -13,7 +13,7 @@ import { barkfsObserver } from './properties/barkfs-observer.ts';
 import { operatorObserver } from './properties/operator-observer.ts';
 import { BARKFS_HARMS } from './properties/harms.ts';
 import { barkfsRoles, chunkServerEpoch } from './roles.ts';
-import { clusterOptions, masterOptions, type BarkfsSettings } from './settings.ts';
+import { clusterOptions, masterOptions, networkOptions, type BarkfsSettings } from './settings.ts';
 
 const CORRECT_PROGRAMS = makeBarkfsPrograms();
 
@@ -22,7 +22,7 @@ const masterKit: Check = raftKit({ group: 'm', ...raftViews });
 /** Shared `defineScenario` options. Each scenario adds a name, a duration, and its own settings and faults. */
 export const barkfsCluster: ClusterOptions<BarkfsSettings> = {
   nodes: barkfsNodes,
-  network: (settings) => settings.network,
+  network: networkOptions,
   disk: (settings) => settings.disk,
   faults: { until: (settings) => settings.quietFromMicros, roles: barkfsRoles },
   checks: barkfsChecks,

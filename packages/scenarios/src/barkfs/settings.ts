@@ -16,6 +16,8 @@ export interface BarkfsSettings {
   readonly options: Partial<BarkfsOptions>;
   readonly raft?: Partial<RaftOptions>;
   readonly network: NetworkOptions;
+  /** If set, the delay from masters to chunk servers. A long one lets a client get there before a command does. */
+  readonly commandDelayMicros?: Micros;
   readonly disk: DiskOptions;
   /** Clock options by node id. Nodes without an entry have perfect clocks. */
   readonly clocks: readonly NodeClockOptions[];
@@ -42,6 +44,21 @@ export function clusterOptions(settings: BarkfsSettings): BarkfsOptions {
   const masters = Array.from({ length: masterCount }, (_, position) => position);
   const chunkServers = Array.from({ length: chunkServerCount }, (_, position) => masterCount + position);
   return makeBarkfsOptions({ masters, chunkServers }, settings.options);
+}
+
+export function networkOptions(settings: BarkfsSettings): NetworkOptions {
+  const { network, commandDelayMicros } = settings;
+  if (commandDelayMicros === undefined) return network;
+  const { masters, chunkServers } = clusterOptions(settings);
+  const options = { delay: { kind: 'constant', micros: commandDelayMicros } } as const;
+  const links = masters.flatMap((from) => chunkServers.map((to) => ({ from, to, options })));
+  return { ...network, links: [...links, ...(network.links ?? [])] };
+}
+
+/** Returns the settings with a fast, reliable network on every link. */
+export function withQuietNetwork(settings: BarkfsSettings): BarkfsSettings {
+  const { commandDelayMicros: _, ...rest } = settings;
+  return { ...rest, network: QUIET_NETWORK };
 }
 
 /** Returns the settings with `changes` applied to every random workload. */

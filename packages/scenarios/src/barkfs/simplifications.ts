@@ -2,14 +2,13 @@
 import { MILLISECOND, type Micros } from '@barksim/authoring';
 import {
   lastFaultEndMicros,
-  QUIET_LINK,
   simplifySettings,
   startFaultsEarlier,
   type Plan,
   type SettingsChange,
   type Simplification,
 } from '@barksim/authoring/protocols';
-import type { BarkfsSettings } from './settings.ts';
+import { withQuietNetwork, type BarkfsSettings } from './settings.ts';
 import { SWARM_RUN_MICROS } from './swarm/draw-settings.ts';
 import { OPERATION_KINDS, type RandomWorkload } from './workload/workload.ts';
 
@@ -25,7 +24,7 @@ export const barkfsSimplifications: readonly Simplification<BarkfsSettings>[] = 
     (settings) => ({ ...settings, workloads: settings.workloads.slice(0, 2) }),
     withOneMaster,
     withThreeServers,
-    (settings) => ({ ...settings, network: { defaults: QUIET_LINK } }),
+    withQuietNetwork,
     ({ network, ...settings }) => ({ ...settings, network: { defaults: { ...network.defaults, lossPpm: 0 } } }),
     (settings) => ({ ...settings, clocks: [] }),
     (settings) => ({ ...settings, disk: { syncMinMicros: MILLISECOND, syncMaxMicros: MILLISECOND } }),

@@ -1,4 +1,4 @@
-/** Checks operations that start after the last fault. They may only fail because of their arguments, as with `ENOENT`. */
+/** Checks operations that start after the last fault. They may only fail on bad arguments, as with `ENOENT`. */
 import type { ChunkHandle, FileOperation, MasterState } from '@barksim/barkfs-nodes/barkfs';
 import { formatMicros, SECOND, type Micros } from '@barksim/authoring';
 import type { OperationRecord } from '@barksim/authoring/protocols';
@@ -29,8 +29,8 @@ export function checkSuccess(context: ObserverContext, record: OperationRecord):
 const COMMAND_BOUND_MICROS = 4 * SECOND;
 
 /**
- * Checks a master replacement that timed out or is still in progress at the end of the run. Operators start few commands
- * after the last fault, so this also covers the ones that they started earlier.
+ * Checks a master replacement that timed out or is still in progress at the end of the run. Operators start few
+ * commands after the last fault, so this also covers the ones that they started earlier.
  */
 export function checkReplacementEnds(
   { view, options, report, quietFromMicros }: ObserverContext,

@@ -4,14 +4,14 @@
  */
 import { MILLISECOND, SECOND } from '@barksim/authoring';
 import type { Plan } from '@barksim/authoring/protocols';
-import { changeWorkloads, QUICK_DISK, QUIET_NETWORK, type BarkfsSettings } from '../settings.ts';
+import { changeWorkloads, QUICK_DISK, withQuietNetwork, type BarkfsSettings } from '../settings.ts';
 import { DEFAULT_WEIGHTS } from '../workload/workload.ts';
 
 /** Probability of a fault-free run, in parts per million. */
 export const CALM_PPM = 40_000;
 
 export function calmPlan(drawn: BarkfsSettings): Plan<BarkfsSettings> {
-  const { workloads, ...settings } = changeWorkloads(drawn, {
+  const { workloads, ...settings } = changeWorkloads(withQuietNetwork(drawn), {
     weights: { ...DEFAULT_WEIGHTS, write: 4, snapshot: 2 },
     concurrency: 1,
     pauseMaxMicros: 20 * MILLISECOND,
@@ -23,7 +23,6 @@ export function calmPlan(drawn: BarkfsSettings): Plan<BarkfsSettings> {
       workloads: workloads.slice(0, 1),
       // Turn off rebalancing, because writers would have to wait for replicas to move.
       options: { ...settings.options, racks: [], rebalanceDifference: 1_000 },
-      network: QUIET_NETWORK,
       disk: QUICK_DISK,
       quietFromMicros: 2 * SECOND,
       // This is shorter than one tick (`heartbeatMicros`).

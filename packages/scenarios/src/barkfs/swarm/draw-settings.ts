@@ -6,7 +6,6 @@ import {
   type DelayShape,
   type DiskOptions,
   type LinkOptions,
-  type NetworkOptions,
   type NodeClockOptions,
 } from '@barksim/authoring/protocols';
 import { lastOperations } from '../last-operations.ts';
@@ -68,10 +67,8 @@ export function drawSettings(random: RandomStream): BarkfsSettings {
       maxUncommittedEntries: random.pick([3, 1_000, 1_000]),
       ...drawReadMode(random),
     },
-    network: {
-      defaults: drawLink(random),
-      ...(random.chance(FAR_MASTERS_PPM) && farMasters(masterCount, chunkServerCount)),
-    },
+    network: { defaults: drawLink(random) },
+    ...(random.chance(FAR_MASTERS_PPM) && { commandDelayMicros: 20 * MILLISECOND }),
     disk: drawDisk(random),
     clocks: Array.from({ length: nodeCount }, () => drawClock(random)),
     quietFromMicros: QUIET_FROM_MICROS,
@@ -121,14 +118,6 @@ function drawReadMode(random: RandomStream): Pick<RaftOptions, 'readMode' | 'che
   return random.chance(500_000)
     ? { readMode: 'lease', checkQuorum: true }
     : { readMode: 'read-index', checkQuorum: random.chance(500_000) };
-}
-
-/** Slows the links from the masters to the chunk servers, so that a client can get there before a command does. */
-function farMasters(masterCount: number, chunkServerCount: number): Pick<NetworkOptions, 'links'> {
-  const options = { delay: { kind: 'constant', micros: 20 * MILLISECOND } } as const;
-  const linksFrom = (_: unknown, from: number) =>
-    Array.from({ length: chunkServerCount }, (_server, position) => ({ from, to: masterCount + position, options }));
-  return { links: Array.from({ length: masterCount }, linksFrom).flat() };
 }
 
 function drawLink(random: RandomStream): LinkOptions {
