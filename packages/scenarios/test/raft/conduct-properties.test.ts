@@ -338,7 +338,8 @@ describe("a leader's replies", () => {
       [1, [], [names.ANSWERED_WHEN_APPLIED]],
       [1, [{ type: 'not-leader', session: 1, sequence: 1, leader: 0 }], [names.ANSWERED_WHEN_APPLIED]],
       [1, [{ type: 'client-reply', session: 1, sequence: 1, result: null }], []],
-      [1, [{ type: 'session-expired', session: 1, sequence: 1 }], []],
+      // This counts as a reply, but a wrong one: sessions don't expire in this cluster.
+      [1, [{ type: 'session-expired', session: 1, sequence: 1 }], [names.SESSIONS_REFUSED_FOR_CAUSE]],
       [2, [], []],
     ] as const) {
       const cluster = replicated(noOp(1), put(1, 1));

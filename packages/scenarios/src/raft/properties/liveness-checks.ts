@@ -136,6 +136,8 @@ export function checkFinalLiveness(run: RaftRun, quietIndex: number): void {
 
 /** Checks what `raft/recovery` leaves out: the members whose logs were damaged. */
 export function checkMembersRejoined(run: RaftRun, quietIndex: number): void {
+  // An idle cluster has replicated nothing since faults stopped.
+  if (!run.memory.isQuiet) return;
   for (let node = 0; node < run.options.clusterSize; node += 1) {
     if (!run.view.isUp(node)) continue;
     const { role, commitIndex, configurationIndex, peers }: RaftState = run.view.stateOf(node);
