@@ -281,7 +281,8 @@ export function jobsOf(seed) {
       steps(round) {
         // The list of mutants wraps around, so any position will do.
         const first = (seed % MUTANT_NIGHTS) * MUTANTS_PER_NIGHT + round * MUTANTS_PER_STEP;
-        const sample = `--first ${first} --count ${MUTANTS_PER_STEP} --seed ${first}${round === 0 ? ' --recorded' : ''}`;
+        const recorded = round === 0 ? ' --recorded' : '';
+        const sample = `--first ${first} --count ${MUTANTS_PER_STEP} --seed ${first}${recorded}`;
         return ['raft', 'barkfs'].map((system) => ({
           name: `${system} ${first}`,
           line: `npm run -s mutants -- ${system} ${sample}`,

@@ -48,10 +48,16 @@ it.each<[NodeActivity['operations'], string | null]>([
   [{}, 'did not start any operations'],
   [{ get: { failed: 2 }, put: { unknown: 3 } }, 'succeeded (unknown: 3, failed: 2)'],
   [{ get: { ok: 1 }, put: { unknown: 3 } }, "No 'put' operation returned a result"],
-  [{ get: { ok: 1 }, cas: { failed: 1 } }, null],
+  [{ get: { ok: 1 }, cas: { failed: 1 } }, "No 'cas' operation returned a result"],
+  [{ get: { ok: 1 }, cas: { ok: 1, failed: 1 } }, null],
 ])('the operations %j leave the gap: %s', (operations, gap) => {
   const nodes = { client: { client1: { boots: 1, operations, requests: {} } } };
   expect(gapsIn(operationObligations({ ...NOTHING_TESTED, nodes }, true))).toEqual(only(gap));
+});
+
+it('a refusal counts as a result if the clients declare no data type', () => {
+  const nodes = { client: { client1: { boots: 1, operations: { get: { ok: 5 }, put: { failed: 5 } }, requests: {} } } };
+  expect(gapsIn(operationObligations({ ...NOTHING_TESTED, nodes }, false))).toEqual([]);
 });
 
 it.each([

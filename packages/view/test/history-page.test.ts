@@ -45,7 +45,7 @@ describe('the history page', () => {
   });
 
   it("draws a client's overlapping operations in separate rows, with a legend", async () => {
-    const page = pageOf(`{"client":1,"f":"write","value":9,"invoked":0}\n${STALE}`);
+    const page = pageOf(`{"client":1,"f":"write","value":9,"invoked":0,"returned":null}\n${STALE}`);
     const [chart] = /<p class="legend">.*(?=<div id="detail")/s.exec(page)!;
     await expect(chart.replaceAll(/(?=<(?:rect|svg|g|line) )/g, '\n')).toMatchFileSnapshot('golden/history-chart.txt');
   });

@@ -29,8 +29,8 @@ export function anyOperationSucceeds(tested: Tested): Obligation {
 }
 
 /**
- * Requires a campaign's clients to start operations, and each kind of operation to return a result at least once. If the
- * clients declare a data type (`hasClients`), a refusal isn't a result, because history checks ignore it.
+ * Requires a campaign's clients to start operations, and each kind of operation to return a result at least once. If
+ * the clients declare a data type (`hasClients`), a refusal isn't a result, because history checks ignore it.
  */
 export function operationObligations(tested: Tested, hasClients: boolean): Obligation[] {
   const kinds = Object.entries(totalOf(tested).operations);
