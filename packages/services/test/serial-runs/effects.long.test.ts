@@ -26,6 +26,7 @@ it('reports a route as untested if it only changes a generated field', async () 
 it('reports a route as untested if its only change is accepted for any request, but not by name', async () => {
   const untested = async (scenario: Scenario) => Object.keys((await run(scenario)).tested.serialRuns!.problems!);
   expect(await untested(plans.acceptingAny)).toEqual(['POST /renewals']);
+  expect(await untested(plans.acceptingRace)).toEqual(['POST /renewals']);
   expect(await untested(plans.acceptingByName)).toEqual([]);
 });
 
