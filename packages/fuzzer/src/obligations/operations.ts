@@ -31,19 +31,26 @@ export function anyOperationSucceeds(tested: Tested): Obligation {
 /**
  * Requires a campaign's clients to start operations, and each kind of operation to return a result at least once. If
  * the clients declare a data type (`hasClients`), a refusal isn't a result, because history checks ignore it.
+ * A kind that such clients tried after a restart must also return a result there, or no check has seen what survived.
  */
 export function operationObligations(tested: Tested, hasClients: boolean): Obligation[] {
-  const kinds = Object.entries(totalOf(tested).operations);
+  const { operations, operationsAfterRestart = {} } = totalOf(tested);
+  const kinds = Object.entries(operations);
   if (kinds.length === 0) return hasClients ? [{ rule, missing: 'The clients did not start any operations.' }] : [];
   const any = anyOperationSucceeds(tested);
   if (any.missing !== undefined) return [any];
-  return kinds.map(([kind, outcomes]) => {
-    const missing = `No '${kind}' operation returned a result (${describeOutcomes(outcomes)}).`;
+  const hasResult = (outcomes: Counts): boolean => 'ok' in outcomes || ('failed' in outcomes && !hasClients);
+  const afterRestart = new Map(hasClients ? Object.entries(operationsAfterRestart) : []);
+  return kinds.map(([kind, all]) => {
+    const isAboutRestart = hasResult(all) && afterRestart.has(kind);
+    const outcomes = isAboutRestart ? afterRestart.get(kind)! : all;
+    const when = isAboutRestart ? ' after a restart' : '';
+    const missing = `No '${kind}' operation returned a result${when} (${describeOutcomes(outcomes)}).`;
     return {
       rule,
       subject: kind,
-      missing: 'ok' in outcomes || ('failed' in outcomes && !hasClients) ? undefined : missing,
-      pending: `a result for ${kind}`,
+      missing: hasResult(outcomes) ? undefined : missing,
+      pending: `a result for ${kind}${when}`,
     };
   });
 }

@@ -120,3 +120,35 @@ describe.each<[string, ScenarioFor, ...string[]]>([
     expect(await judge(scenarioFor(behavior), behavior === 'refuses everything' ? 2 : 20)).not.toBe('passes');
   });
 });
+
+it.each([
+  ['passes', 'serves', 'ok'],
+  ['is not tested', 'refuses', 'refused'],
+  ['is not tested', 'never finishes', 'retry'],
+])('a store %s if it %s reads after a restart', async (verdict, _behavior, outcome) => {
+  const server = barksim.program<any, any>({
+    start: (node) => ({ hasRestarted: node.clock.monotonic() > 0 }),
+    on: {
+      get({ hasRestarted }, { id, key }, from, node) {
+        const result = node.disk.cell(key).read();
+        node.sendWhenDurable(from, { type: 'answer', id, result, outcome: hasRestarted ? outcome : 'ok' });
+      },
+      put(_state, { id, key, value }, from, node) {
+        node.disk.cell(key).write(value);
+        node.sendWhenDurable(from, { type: 'answer', id });
+      },
+    },
+  });
+  const client = storeClients<any>({
+    request: (request, node) => [node.find('server'), request],
+    answers: { answer: (message) => message },
+  });
+  const scenario = barksim.defineScenario({
+    name: 'restarts',
+    nodes: { server, client },
+    faults: [{ kind: 'crash', nodes: ['server'], at: 200_000, until: 210_000 }],
+    duration: '2s',
+    checks: [linearizable()],
+  });
+  expect(await judge(scenario, 2)).toBe(verdict);
+});

@@ -1,6 +1,7 @@
 /** Collects what a finished run has tested. */
 import type { ProcessStatus } from '../contract/node-kind.ts';
-import { increase, type NodeActivity, type Tested } from '../properties/tested.ts';
+import type { OperationRecord } from '../history/history.ts';
+import { increase, type Counts, type NodeActivity, type Tested } from '../properties/tested.ts';
 import type { SimNode } from './node/sim-node.ts';
 import type { World } from './world.ts';
 
@@ -27,13 +28,13 @@ export function testedBy(world: World, isCutShort: boolean): Tested {
 }
 
 function activityByGroup({ nodes, history, results: { tally } }: World): Tested['nodes'] {
-  const operations = nodes.map(() => new Map<string, Record<string, number>>());
-  for (const { client, operation, outcome } of history.operations) {
-    const kind = String(operation?.f ?? 'operation');
-    const outcomes = operations[client]!.get(kind);
-    if (outcomes === undefined) operations[client]!.set(kind, { [outcome]: 1 });
-    else outcomes[outcome] = (outcomes[outcome] ?? 0) + 1;
-  }
+  const operations = countOperations(nodes, history.operations);
+  // A server is a node that records no operations.
+  const restarted = nodes.filter(({ id, bootCount }) => bootCount > 1 && operations[id]!.size === 0);
+  const restartMicros = Math.max(...restarted.map(({ bootMicros }) => bootMicros));
+  const isAfterRestart = ({ invokedAtMicros, outcome }: OperationRecord): boolean =>
+    invokedAtMicros > restartMicros && outcome !== 'open';
+  const afterRestart = countOperations(nodes, restarted.length === 0 ? [] : history.operations.filter(isAfterRestart));
   const groups = new Map<string, Record<string, NodeActivity>>();
   for (const { id, name, program, nodeKind, bootCount, disk } of nodes) {
     const group = groups.get(program.kind) ?? {};
@@ -41,11 +42,24 @@ function activityByGroup({ nodes, history, results: { tally } }: World): Tested[
     group[name] = {
       boots: bootCount,
       operations: Object.fromEntries(operations[id]!),
+      ...(afterRestart[id]!.size > 0 && { operationsAfterRestart: Object.fromEntries(afterRestart[id]!) }),
       requests: tally.requestsOf(id),
       ...(nodeKind.countsActions === true && { actions: (tally.actions.get(id) ?? 0) + disk.changeCount }),
     };
   }
   return Object.fromEntries(groups);
+}
+
+/** Counts operations by node id, kind and outcome. */
+function countOperations(nodes: readonly SimNode[], records: readonly OperationRecord[]): Map<string, Counts>[] {
+  const operations = nodes.map(() => new Map<string, Record<string, number>>());
+  for (const { client, operation, outcome } of records) {
+    const kind = String(operation?.f ?? 'operation');
+    const outcomes = operations[client]!.get(kind);
+    if (outcomes === undefined) operations[client]!.set(kind, { [outcome]: 1 });
+    else outcomes[outcome] = (outcomes[outcome] ?? 0) + 1;
+  }
+  return operations;
 }
 
 /** Returns the processes that are running, by name. */

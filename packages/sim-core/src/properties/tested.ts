@@ -23,6 +23,8 @@ export interface NodeActivity {
   readonly boots: number;
   /** The operations that the node recorded in the history, counted by kind (`f`) and then by outcome. */
   readonly operations: Readonly<Record<string, Counts>>;
+  /** The part of `operations` that started after the last restart of a server, and ended before the run did. */
+  readonly operationsAfterRestart?: Readonly<Record<string, Counts>>;
   /** The requests that a process made, counted by target group or host and then by outcome. */
   readonly requests: Readonly<Record<string, Counts>>;
   /** How many times a process exchanged data, changed a file, ran a check or exposed a value. */
