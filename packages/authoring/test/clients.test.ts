@@ -131,18 +131,6 @@ it('needs at least one key', () => {
   expect(() => transactionClients<any>({ ...options, keys: [] })).toThrow('expected at least one key');
 });
 
-it("doesn't count transactions as checked if every write is aborted", () => {
-  const isWrite = ({ result }: any): boolean => result.some(([f]: TransactionStep) => f === 'append');
-  const client = transactionClients<any>({
-    ...options,
-    answers: { answer: (message: any) => (isWrite(message) ? { id: message.id, outcome: 'refused' } : message) },
-  });
-  const readsNothing: Apply = (_data, { value }) => value;
-  const nodes = { server: server(() => ({}), readsNothing), client };
-  const scenario = defineScenario({ name: 'aborts', nodes, faults: [], duration: '1s', checks: [serializable()] });
-  expect(runSeed(scenario, '1').tested.checks).toEqual({ serializable: 0 });
-});
-
 it("doesn't mistake a server with a field called `last` for a lock client", () => {
   const other = program({ start: () => ({ last: {} }) });
   const nodes = { server: server(() => ({}), lockServer), other, client: lockClients<any>(options) };

@@ -148,21 +148,7 @@ export function serializable(options: { readonly level?: TransactionLevel } = {}
     model: LIST_TRANSACTIONS,
     check: (operations, refused) => checkTransactions(operations, refused, level),
   };
-  // If all reads or all writes were aborted, a pass says nothing, but a violation still counts.
-  const isTelling = (moment: Moment): boolean =>
-    !abortsAllOfAKind(moment) || judgeHistory(moment.view, checker) !== undefined;
-  const property = historyProperty(described, () => checker);
-  return checkOf({ ...property, applies: (moment) => hasCompleted()(moment) && isTelling(moment) });
-}
-
-/** Whether every transaction with a read was aborted, or every one with a write. */
-function abortsAllOfAKind({ history }: Moment): boolean {
-  const hasStep = (f: string, wanted: OperationRecord['outcome']): boolean =>
-    history.operations.some(
-      ({ outcome, operation: { value } }) =>
-        outcome === wanted && Array.isArray(value) && value.some((step) => step?.[0] === f),
-    );
-  return ['r', 'append'].some((f) => hasStep(f, 'failed') && !hasStep(f, 'ok'));
+  return checkOf(historyProperty(described, () => checker));
 }
 
 /**

@@ -121,6 +121,15 @@ describe.each<[string, ScenarioFor, ...string[]]>([
   });
 });
 
+it.each(['r', 'append'])("a database is not tested if it aborts every transaction with the step '%s'", async (f) => {
+  const hasStep = ({ result }: any): boolean => result.some(([step]: string[]) => step === f);
+  const answer = (message: any) => (hasStep(message) ? { id: message.id, outcome: 'refused' } : message);
+  const clients = (options: any) => barksim.transactionClients({ ...options, answers: { answer } });
+  // The aborted transactions must not take effect.
+  const scenario = stateMachines('lists', clients, serializable())(f === 'append' ? 'does nothing' : 'is correct');
+  expect(await judge(scenario, 2)).toBe('is not tested');
+});
+
 it.each([
   ['passes', 'serves', 'ok'],
   ['is not tested', 'refuses', 'refused'],

@@ -54,7 +54,7 @@ function activityByGroup({ nodes, history, results: { tally } }: World): Tested[
 function countOperations(nodes: readonly SimNode[], records: readonly OperationRecord[]): Map<string, Counts>[] {
   const operations = nodes.map(() => new Map<string, Record<string, number>>());
   for (const { client, operation, outcome } of records) {
-    const kind = String(operation?.f ?? 'operation');
+    const kind = nodes[client]!.kindOf(operation);
     const outcomes = operations[client]!.get(kind);
     if (outcomes === undefined) operations[client]!.set(kind, { [outcome]: 1 });
     else outcomes[outcome] = (outcomes[outcome] ?? 0) + 1;

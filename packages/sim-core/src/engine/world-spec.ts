@@ -59,6 +59,8 @@ export interface NodeSpec {
   readonly versions?: Readonly<Record<string, ProgramVersion>>;
   /** Returns a value that changes with the node's role, term or session. `late-delivery` faults wait for a change. */
   readonly epoch?: (state: any) => number | string;
+  /** Returns the kind of an operation that the node records. Each kind must get a result. Default: its `f`. */
+  readonly kindOfOperation?: (operation: any) => string;
   /** Named events, such as winning an election, that can trigger a fault. */
   readonly moments?: Moments;
   /** Describes the node's behavior in words, for failure reports. */

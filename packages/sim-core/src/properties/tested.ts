@@ -21,7 +21,7 @@ export interface Tested extends AddedCounts {
 
 export interface NodeActivity {
   readonly boots: number;
-  /** The operations that the node recorded in the history, counted by kind (`f`) and then by outcome. */
+  /** The operations that the node recorded in the history, counted by kind and then by outcome. */
   readonly operations: Readonly<Record<string, Counts>>;
   /** The part of `operations` that started after the last restart of a server, and ended before the run did. */
   readonly operationsAfterRestart?: Readonly<Record<string, Counts>>;
