@@ -131,6 +131,15 @@ it('needs at least one key', () => {
   expect(() => transactionClients<any>({ ...options, keys: [] })).toThrow('expected at least one key');
 });
 
+it('names the refused write whose value a read returned', () => {
+  const answer = (message: any) => (message.result === 'refused' ? { id: message.id, outcome: 'refused' } : message);
+  const client = setClients<any>({ ...options, answers: { answer } });
+  const refusesAdds: Apply = (data, request) => setServer(data, request) ?? 'refused';
+  expect(findViolation(client, () => ({ items: [] }), refusesAdds, linearizable())?.seen).toMatch(
+    /depends on a value that only (op\d+) \(add ".*", called by client\d\) wrote, but \1 was refused/,
+  );
+});
+
 it("doesn't mistake a server with a field called `last` for a lock client", () => {
   const other = program({ start: () => ({ last: {} }) });
   const nodes = { server: server(() => ({}), lockServer), other, client: lockClients<any>(options) };

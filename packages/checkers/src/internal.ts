@@ -4,7 +4,7 @@ export { operationsOf } from './check-file/judge-object.ts';
 export { chartHistory } from './chart/chart-file.ts';
 export type { ChartBar, HistoryChart } from './chart/history-chart.ts';
 export { parseExactJson, tryJson } from './readers/exact-json.ts';
-export { describeValue } from './history/describe-operation.ts';
+export { describeCall, describeOperation, describeValue } from './history/describe-operation.ts';
 export { byReturn } from './history/operation.ts';
 export type { CheckFileOptions } from './check-file/check-file.ts';
 export type { CheckReport, ModelRow } from './check-file/check-report.ts';

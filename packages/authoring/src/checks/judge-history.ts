@@ -5,6 +5,8 @@
 import { isPending, type Operation, type Specification } from '@barksim/checkers';
 import {
   byReturn,
+  describeCall,
+  describeOperation,
   findFirstViolation,
   historyBefore,
   MalformedHistory,
@@ -22,7 +24,7 @@ import {
 } from '@barksim/sim-core';
 import type { Finding } from './property.ts';
 
-type Model = Pick<Specification, 'name' | 'functions' | 'validate' | 'hasNamedArguments'>;
+type Model = Pick<Specification, 'name' | 'functions' | 'validate' | 'hasNamedArguments' | 'flow'>;
 
 export interface HistoryChecker {
   readonly model: Model;
@@ -60,7 +62,30 @@ function decide(records: readonly OperationRecord[], checker: HistoryChecker, vi
   const operations = malformed === undefined ? selected : historyBefore(selected, malformed.blocked.returnedOrder);
   const check = (prefix: readonly Operation[]): HistoryVerdict => checker.check(prefix, refused);
   const verdict = view === undefined ? check(operations) : findFirstViolation(operations, check);
-  return verdict.verdict === 'violation' ? verdict : (malformed ?? verdict);
+  if (verdict.verdict !== 'violation') return malformed ?? verdict;
+  return findRefusedWrite(verdict.blocked, all, refused, model) ?? verdict;
+}
+
+/** Returns a violation if the result of `blocked` depends on a value that only a refused operation wrote. */
+function findRefusedWrite(
+  blocked: Operation,
+  all: readonly Operation[],
+  refused: readonly Operation[],
+  { flow }: Model,
+): HistoryVerdict | undefined {
+  for (const value of flow?.requires(blocked) ?? []) {
+    const mayWrite = (each: Operation): boolean =>
+      each.key === blocked.key &&
+      each.invokedOrder < blocked.returnedOrder &&
+      flow!.produces(each)?.includes(value) !== false;
+    const write = refused.find((each) => mayWrite(each) && flow!.produces(each) !== undefined);
+    if (write === undefined || all.some(mayWrite)) continue;
+    const explanation =
+      `${describeOperation(blocked)} depends on a value that only op${write.id} ` +
+      `(${describeCall(write)}, called by ${write.client}) wrote, but op${write.id} was refused.`;
+    return { verdict: 'violation', blocked, witness: [write, blocked], explanation };
+  }
+  return undefined;
 }
 
 /** Returns a violation for the first reply that isn't valid for its request, if any. */
