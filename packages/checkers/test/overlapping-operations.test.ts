@@ -55,6 +55,14 @@ describe('among many overlapping operations', () => {
     expect(check([...overlapping('write', Number), read, write], 'register').verdict).toBe('violation');
   });
 
+  it('an empty queue is a violation, unless dequeues that timed out may have taken every element', () => {
+    const empty = { client: 99, f: 'dequeue', result: null, invoked: 5_000, returned: 5_001 };
+    const timedOut = { client: 98, f: 'dequeue', invoked: 2_000, outcome: 'unknown' };
+    const enqueues = overlapping('enqueue', Number);
+    expect(check([...enqueues, timedOut, empty], 'queue')).toMatchObject({ verdict: 'violation', steps: 0 });
+    expect(check([enqueues[0]!, timedOut, empty], 'queue').verdict).toBe('ok');
+  });
+
   it('a value that was removed too often is a violation', () => {
     const dequeues = [1, 2, 3].map((client) => ({
       client: 100 + client,

@@ -109,6 +109,11 @@ export function checkParts(
     specification.flow && findUnexplainedResult(part, specification.flow),
 ): LinearizabilityVerdict {
   const { initial } = specification;
+  // Each step of the search copies a whole queue or stack, so looking for a contradiction first is cheap in comparison.
+  for (const part of specification.flow?.removes === true ? parts : []) {
+    const contradiction = findContradiction(part);
+    if (contradiction !== undefined) return violationOf(part, { ...contradiction, statesBefore: [initial] }, 0);
+  }
   const search = new LinearizationSearch();
   let remaining = parts;
   let steps = 0;

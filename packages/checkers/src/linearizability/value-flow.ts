@@ -5,7 +5,7 @@
  */
 import { addToGroup } from '../history/group-by.ts';
 import { byInvocation, byReturn, isPending, type Operation } from '../history/operation.ts';
-import { count, describeWithoutKey } from '../history/describe-operation.ts';
+import { count, describeWithoutKey, listAlternatives } from '../history/describe-operation.ts';
 import type { ValueFlow } from '../models/specification.ts';
 
 /** A violation that a few operations prove on their own. */
@@ -62,20 +62,25 @@ export function findUnexplainedResult(operations: readonly Operation[], flow: Va
 /** Finds a result that is missing a value that was added earlier and can't have been removed. */
 function findLostValue(
   operations: readonly Operation[],
-  { shows, mayRemove }: ValueFlow,
+  { produces, removes, shows, mayRemove }: ValueFlow,
   producers: ReadonlyMap<unknown, readonly Operation[]>,
 ): Contradiction | undefined {
   if (shows === undefined) return undefined;
   const removed = new Set(operations.flatMap((operation) => mayRemove?.(operation) ?? []));
+  // Each of these may have consumed any one value.
+  const pendingRemovals = operations.filter((each) => removes && isPending(each) && produces(each)!.length === 0);
   for (const operation of operations.filter((each) => !isPending(each)).sort(byReturn)) {
     const shown = shows(operation);
     if (shown === undefined) continue;
+    const missing: Operation[] = [];
     for (const [value, producing] of producers) {
       const added = producing.find(({ returnedOrder }) => returnedOrder < operation.invokedOrder);
       if (added === undefined || shown.has(value) || removed.has(value)) continue;
-      const adder = describeWithoutKey(added);
+      missing.push(added);
+      if (missing.length <= pendingRemovals.length) continue;
+      const adder = listAlternatives(missing.map(describeWithoutKey));
       const explanation = `${describeWithoutKey(operation)} is missing a value that ${adder} had already added.`;
-      return { blocked: operation, witness: [added, operation], explanation };
+      return contradiction([...missing, ...pendingRemovals, operation], explanation);
     }
   }
   return undefined;

@@ -131,6 +131,8 @@ function elementList(name: 'queue' | 'stack', add: string, remove: string): Spec
       produces: (operation) => (operation.f === add ? [elementOf(operation)] : []),
       requires: (operation) => (operation.f === add || isEmptyResult(operation) ? [] : [elementOf(operation)]),
       removes: true,
+      shows: (operation) => (isEmptyResult(operation) ? new Set() : undefined),
+      mayRemove: (operation) => (operation.f === remove && !isPending(operation) ? [elementOf(operation)] : []),
     },
   };
 
