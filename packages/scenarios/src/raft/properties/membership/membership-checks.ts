@@ -371,6 +371,15 @@ function findStepError(before: Configuration, after: Configuration): string | un
 }
 
 function isSameConfiguration(one: Configuration, other: Configuration): boolean {
-  const fields = Object.keys(one) as (keyof Configuration)[];
-  return one === other || fields.every((field) => String(one[field]) === String(other[field]));
+  return (
+    isSameList(one.voters, other.voters) &&
+    isSameList(one.outgoing, other.outgoing) &&
+    isSameList(one.learners, other.learners) &&
+    isSameList(one.learnersNext, other.learnersNext) &&
+    one.autoLeave === other.autoLeave
+  );
+}
+
+function isSameList(one: readonly NodeId[], other: readonly NodeId[]): boolean {
+  return one.length === other.length && one.every((node, at) => node === other[at]);
 }
