@@ -122,6 +122,7 @@ export class SpecBuilder {
       ...(endRules && { endRules }),
       ...(checks.phase && { liveness: demandOf(checks.phase, servers, definition.locate) }),
       harms: definition.harmsOf(checks, cluster),
+      kindOfOperation: checks.kindOfOperation,
       checkKeys: declared.map(({ cacheKey }) => cacheKey),
       quietFromMicros,
     };

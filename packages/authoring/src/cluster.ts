@@ -20,7 +20,7 @@ import type { EndRule } from './checks/end-rules.ts';
 import type { Kit } from './checks/kit.ts';
 import type { RunRules } from './checks/property.ts';
 import { isReadyMadeClient } from './clients/client-program.ts';
-import { kindOfTransaction, TRANSACTION_NARRATOR } from './clients/clients.ts';
+import { TRANSACTION_NARRATOR } from './clients/clients.ts';
 import { refuseForeignMessages } from './foreign-messages.ts';
 import { checkClock, checkDetails, checkProgram, detailed, isOnContract, isPlaced } from './groups.ts';
 import type { DetailedGroup, GroupProgram, Groups, OtherOptions, PerNode, PlacedProgram, Programs } from './groups.ts';
@@ -143,7 +143,6 @@ export class Cluster {
         options: forNode(options, position, id),
         ...(clock && { clock: checkClock(forNode(clock, position, id), group) }),
         ...(narrator && { narrator }),
-        ...(recordsTransactions(given) && { kindOfOperation: kindOfTransaction }),
         ...nodeDetails,
         ...(moments && { moments }),
         ...(compiled.length === 0 ? {} : { versions: Object.fromEntries(compiled) }),
@@ -336,10 +335,6 @@ function isClient(program: GroupProgram): boolean {
   return 'records' in program;
 }
 
-function recordsTransactions(program: GroupProgram): boolean {
-  return 'records' in program && program.records === 'transactions';
-}
-
 function isStub(program: GroupProgram): boolean {
   return isPlaced(program) && program.isStub === true;
 }
@@ -351,5 +346,5 @@ function messageTypesOf(program: GroupProgram): readonly string[] {
 /** Returns the narrator that a program comes with, if any. */
 function narratorOf(program: GroupProgram): Narrator | undefined {
   if (isPlaced(program)) return program.narrator;
-  return recordsTransactions(program) ? TRANSACTION_NARRATOR : undefined;
+  return 'records' in program && program.records === 'transactions' ? TRANSACTION_NARRATOR : undefined;
 }

@@ -42,6 +42,11 @@ export interface Checker {
   readonly countAs?: (name: string) => Checker;
   /** The properties whose violation causes user-visible harm, such as data loss. Default: none. */
   readonly harms?: Harms;
+  /**
+   * Set if the check ignores refused operations. It returns an operation's kind, and each kind must get a result in
+   * some run (`operations/succeed`).
+   */
+  readonly kindOfOperation?: ((operation: any) => string) | undefined;
   /** Whether a run without a fixed duration continues until the check holds. */
   readonly waits?: boolean;
   /** Whether the check might fail in a shortened run just because the nodes didn't have time to finish their work. */
@@ -104,6 +109,7 @@ export class CheckList {
   readonly phase: LivenessOptions | undefined;
   readonly waits: boolean;
   readonly harms: Harms;
+  readonly kindOfOperation: Checker['kindOfOperation'];
 
   /** Throws ContractError if the list or one of its checks is invalid. */
   constructor(checks: readonly Check[], locate: Locate) {
@@ -114,6 +120,7 @@ export class CheckList {
     this.phase = this.#findOnly('phase', 'liveness()');
     this.waits = this.checkers.some(({ waits }) => waits === true);
     this.harms = Object.assign({}, ...this.checkers.map(({ harms }) => harms));
+    this.kindOfOperation = this.checkers.find(({ kindOfOperation }) => kindOfOperation !== undefined)?.kindOfOperation;
   }
 
   get propertyNames(): string[] {

@@ -148,7 +148,15 @@ export function serializable(options: { readonly level?: TransactionLevel } = {}
     model: LIST_TRANSACTIONS,
     check: (operations, refused) => checkTransactions(operations, refused, level),
   };
-  return checkOf(historyProperty(described, () => checker));
+  return checkOf({ ...historyProperty(described, () => checker), kindOfOperation: kindOfTransaction });
+}
+
+/** Classifies a transaction by its steps, so that a database can't pass by aborting all reads or all writes. */
+function kindOfTransaction({ f, value: steps }: { f: string; value?: unknown }): string {
+  if (!Array.isArray(steps)) return f;
+  const readCount = steps.filter((step) => step?.[0] === 'r').length;
+  if (readCount === steps.length) return `read-only ${f}`;
+  return readCount > 0 ? `read-write ${f}` : `write-only ${f}`;
 }
 
 /**
@@ -285,6 +293,7 @@ function historyProperty(
 ): Property {
   return {
     ...described,
+    kindOfOperation: (operation) => operation?.f,
     isChecked: 'at the end',
     applies: hasCompleted(),
     check: (_nodes, { view }, run) => judgeHistory(view, checkerFor(run)),

@@ -36,6 +36,8 @@ export interface Property {
   readonly isPrefixClosed?: boolean;
   /** See `Checker.needsClock`. */
   readonly needsClock?: boolean;
+  /** See `Checker.kindOfOperation`. */
+  readonly kindOfOperation?: (operation: any) => string;
   /** Whether the property runs no user code, so that `name` and `expected` fully identify it. */
   readonly isReadyMade?: boolean;
   /** The data involved in a violation, such as a query's tables. Only used by `at` and `eventually`. */

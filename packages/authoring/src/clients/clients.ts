@@ -303,13 +303,6 @@ export const TRANSACTION_NARRATOR: Narrator = {
   },
 };
 
-/** Classifies a transaction by its steps, so that a database can't pass by aborting all reads or all writes. */
-export function kindOfTransaction({ f, value: steps }: { f: string; value?: unknown }): string {
-  if (!isListOfSteps(steps)) return f;
-  if (steps.every(([step]) => step === 'r')) return `read-only ${f}`;
-  return steps.some(([step]) => step === 'r') ? `read-write ${f}` : `write-only ${f}`;
-}
-
 function isListOfSteps(value: unknown): value is readonly TransactionStep[] {
   return Array.isArray(value) && value.length > 0 && value.every(Array.isArray);
 }

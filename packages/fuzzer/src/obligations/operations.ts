@@ -30,8 +30,8 @@ export function anyOperationSucceeds(tested: Tested): Obligation {
 
 /**
  * Requires a campaign's clients to start operations, and each kind of operation to return a result at least once. If
- * the clients declare a data type (`hasClients`), a refusal isn't a result, because history checks ignore it.
- * A kind that such clients tried after a restart must also return a result there, or no check has seen what survived.
+ * the history is meant to be checked (`hasClients`), a refusal isn't a result, because history checks ignore it. A
+ * kind that was tried after a restart must then also return a result there, or no check has seen what survived.
  */
 export function operationObligations(tested: Tested, hasClients: boolean): Obligation[] {
   const { operations, operationsAfterRestart = {} } = totalOf(tested);

@@ -27,14 +27,16 @@ export function testedBy(world: World, isCutShort: boolean): Tested {
   };
 }
 
-function activityByGroup({ nodes, history, results: { tally } }: World): Tested['nodes'] {
-  const operations = countOperations(nodes, history.operations);
+function activityByGroup(world: World): Tested['nodes'] {
+  const { nodes, history } = world;
+  const { tally } = world.results;
+  const operations = countOperations(world, history.operations);
   // A server is a node that records no operations.
   const restarted = nodes.filter(({ id, bootCount }) => bootCount > 1 && operations[id]!.size === 0);
   const restartMicros = Math.max(...restarted.map(({ bootMicros }) => bootMicros));
   const isAfterRestart = ({ invokedAtMicros, outcome }: OperationRecord): boolean =>
     invokedAtMicros > restartMicros && outcome !== 'open';
-  const afterRestart = countOperations(nodes, restarted.length === 0 ? [] : history.operations.filter(isAfterRestart));
+  const afterRestart = countOperations(world, restarted.length === 0 ? [] : history.operations.filter(isAfterRestart));
   const groups = new Map<string, Record<string, NodeActivity>>();
   for (const { id, name, program, nodeKind, bootCount, disk } of nodes) {
     const group = groups.get(program.kind) ?? {};
@@ -51,10 +53,13 @@ function activityByGroup({ nodes, history, results: { tally } }: World): Tested[
 }
 
 /** Counts operations by node id, kind and outcome. */
-function countOperations(nodes: readonly SimNode[], records: readonly OperationRecord[]): Map<string, Counts>[] {
+function countOperations(
+  { nodes, kindOfOperation }: World,
+  records: readonly OperationRecord[],
+): Map<string, Counts>[] {
   const operations = nodes.map(() => new Map<string, Record<string, number>>());
   for (const { client, operation, outcome } of records) {
-    const kind = nodes[client]!.kindOf(operation);
+    const kind = String(kindOfOperation?.(operation) ?? operation?.f ?? 'operation');
     const outcomes = operations[client]!.get(kind);
     if (outcomes === undefined) operations[client]!.set(kind, { [outcome]: 1 });
     else outcomes[outcome] = (outcomes[outcome] ?? 0) + 1;

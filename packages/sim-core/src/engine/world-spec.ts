@@ -59,8 +59,6 @@ export interface NodeSpec {
   readonly versions?: Readonly<Record<string, ProgramVersion>>;
   /** Returns a value that changes with the node's role, term or session. `late-delivery` faults wait for a change. */
   readonly epoch?: (state: any) => number | string;
-  /** Returns the kind of an operation that the node records. Each kind must get a result. Default: its `f`. */
-  readonly kindOfOperation?: (operation: any) => string;
   /** Named events, such as winning an election, that can trigger a fault. */
   readonly moments?: Moments;
   /** Describes the node's behavior in words, for failure reports. */
@@ -83,6 +81,8 @@ export interface WorldSpec {
   readonly budget?: FaultBudget;
   readonly observer?: ObserverFactory;
   readonly harms?: Harms;
+  /** Returns the kind that a recorded operation is counted as. Default: its `f`. */
+  readonly kindOfOperation?: ((operation: any) => string) | undefined;
   /** A cache key for each check. It is undefined if the check runs user code, which makes the run uncacheable. */
   readonly checkKeys?: readonly (string | undefined)[];
   /** If set, the run ignores violations that users wouldn't notice. Assertions on the `clients` nodes still count. */

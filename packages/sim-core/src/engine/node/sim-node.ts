@@ -168,10 +168,6 @@ export class SimNode {
       this.work.isUnlimited;
   }
 
-  kindOf(operation: any): string {
-    return String(this.#spec.kindOfOperation?.(operation) ?? operation?.f ?? 'operation');
-  }
-
   restartsAfter(exitCode: number): boolean {
     const { restart = 'on-failure' } = this.#spec;
     return restart === 'always' || (restart === 'on-failure' && exitCode !== 0);
