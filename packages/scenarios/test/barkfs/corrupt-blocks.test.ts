@@ -109,6 +109,14 @@ describe.each<BarkfsOptions['consistency']>(['paper', 'strict'])('with %s reads'
     expect(Math.max(...operations.map(durationOf))).toBeLessThan(2 * SECOND);
   });
 
+  it('a snapshot succeeds although a leased chunk has a lost block', () => {
+    // The master learns of all the corruption at once, so it never starts a repair, which would end the lease.
+    const crash: Fault = { kind: 'crash', nodes: [0], at: ROT_MICROS, until: 2 * SECOND };
+    const steps = [waitUntil(3 * SECOND), perform({ f: 'snapshot', path: '/a', to: '/b' })];
+    const [snapshot] = run([[0], [0], [0]], steps, [crash], { options: { scrubMicros: 100 * MILLISECOND } });
+    expect(snapshot!.outcome).toBe('ok');
+  });
+
   it('a read waits for a crashed server that has the block', () => {
     const crash: Fault = { kind: 'crash', nodes: [3], at: 1_800 * MILLISECOND, until: 5 * SECOND };
     const [operation] = run([[1], [1], [2]], [read()], [crash]);

@@ -213,6 +213,17 @@ describe('a file client', () => {
     expect(report.coverage['node/stopped-by-disk-error']).toBeUndefined();
   });
 
+  it.each(CHUNK_SERVERS)('copies a shared chunk elsewhere while server %d is full', (server) => {
+    const snapshot: FileOperation = { f: 'snapshot', path: '/a', to: '/copy' };
+    const { operations, report } = runScripts({
+      scripts: [[...startingAt(1000, create, write('old'), snapshot), ...startingAt(600, write('new'))]],
+      faults: [{ kind: 'disk-full', at: 1500 * MILLISECOND, nodes: [server] }],
+      settings: { chunkServerCount: CHUNK_SERVERS.length, options: { replicationGoal: 2 } },
+      durationMicros: 6 * SECOND,
+    });
+    expect([answers(operations[0]), report.violations]).toEqual([['ok', 'ok', 'ok', 'ok'], []]);
+  });
+
   it.each([2, 3])('writes elsewhere while any one server is full, with %d replicas', (replicationGoal) => {
     for (const server of CHUNK_SERVERS) {
       const { operations, report } = runScripts({

@@ -139,6 +139,23 @@ export function serveWaitingClients(master: Master, coordination: ChunkCoordinat
   if (isConfirming) return;
   if (waiting.some(({ reads }) => !reads)) requestLease(master, coordination, chunk);
   if (waiting.some(({ reads }) => reads)) startFence(master, chunk, 'clients');
+  makeRoomForCopy(master, chunk);
+}
+
+/**
+ * A chunk is copied on the servers that hold its source. If too few of them have space, this fences the source without
+ * the full ones, so that it will be cloned to servers that do.
+ */
+function makeRoomForCopy(master: Master, copy: ChunkMetadata): void {
+  const source = master.machine.chunks.get(copy.origin?.source ?? 0);
+  if (source === undefined || source.version === 0) return;
+  const coordination = coordinationOf(master, source.handle);
+  if (coordination.round !== null || coordination.clone !== null) return;
+  const servers = roundCandidates(master, copy);
+  const hasFullHolder = servers.length < currentServers(master.rules, coordination, source).length;
+  const isShort = !master.rules.hasEnoughReplicas(servers.length, copy, master.options.barkfs);
+  if (hasFullHolder && isShort && servers.length > 0 && !lacksSpace(master, copy, servers))
+    startRound(master, source, { purpose: 'fence', servers });
 }
 
 /**

@@ -89,9 +89,13 @@ export function onChangeApplied(
 function revokeLeases(master: Master, path: string, handles: readonly ChunkHandle[]): void {
   const { rules, host } = master;
   const chunks = handles.map((handle) => master.machine.chunks.get(handle)!);
-  // The change can't succeed while a chunk has no current replica, so don't block writers for it.
-  if (chunks.some((chunk) => currentServers(rules, coordinationOf(master, chunk.handle), chunk).length === 0)) return;
+  const damaged = chunks.filter(
+    (chunk) => currentServers(rules, coordinationOf(master, chunk.handle), chunk).length === 0,
+  );
+  // A chunk without a good replica can only be fenced once a block is lost. That may never happen, so don't block the
+  // writers of other chunks for it.
+  for (const chunk of damaged.length > 0 ? damaged : chunks) startFence(master, chunk, 'clients');
+  if (damaged.length > 0) return;
   host.probe.sometimes('barkfs/leases-revoked');
   master.leading.revoking.set(path, host.clock.monotonic() + master.options.barkfs.requestTimeoutMicros);
-  for (const chunk of chunks) startFence(master, chunk, 'clients');
 }
