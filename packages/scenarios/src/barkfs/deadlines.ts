@@ -63,8 +63,10 @@ export function barkfsDeadlines(settings: BarkfsSettings): Check[] {
       USABLE_AGAIN,
       `every client has created a file, written to it and read the data back ${within(lastOperationsBoundMicros)}`,
       (view) => {
-        if (faultsExplainDataLoss(view, options)) return undefined;
-        return findFailedOperation(view, settings.workloads, options) ?? findUnavailableChunk(view, options);
+        const failure = findFailedOperation(view, settings.workloads, options);
+        if (!faultsExplainDataLoss(view, options)) return failure ?? findUnavailableChunk(view, options);
+        // Operations on a lost chunk fail at once, unless they're waiting for a server that may have it.
+        return options.chunkServers.every((server) => view.isUp(server)) ? failure : undefined;
       },
     );
   }
@@ -73,8 +75,8 @@ export function barkfsDeadlines(settings: BarkfsSettings): Check[] {
     add(
       lastOperationsBoundMicros ?? replicationBoundMicros,
       PROMPT,
-      `without faults, every operation finishes within ${formatMicros(operationBoundMicros)}`,
-      (view) => findSlowOperation(view, quietFromMicros, operationBoundMicros),
+      `every operation finishes within ${formatMicros(operationBoundMicros)}`,
+      (view) => findSlowOperation(view, operationBoundMicros),
     );
   }
   return deadlines;
@@ -159,14 +161,14 @@ function holdsCurrentReplica(view: WorldView, server: NodeId, chunk: ChunkMetada
 }
 
 /** The time a new cluster needs to elect a leader and register its chunk servers. */
-const STARTUP_MICROS = 2 * SECOND;
+export const STARTUP_MICROS = 2 * SECOND;
 
 /** Describes the first operation that took longer than `boundMicros`, if there is one. */
-function findSlowOperation(view: WorldView, sinceMicros: Micros, boundMicros: Micros): string | undefined {
+function findSlowOperation(view: WorldView, boundMicros: Micros): string | undefined {
   const durationOf = ({ outcome, invokedAtMicros, returnedAtMicros }: OperationRecord): Micros =>
     (outcome === 'open' ? view.nowMicros : returnedAtMicros) - invokedAtMicros;
   const slow = view.history.operations.find(
-    (record) => record.invokedAtMicros >= Math.max(sinceMicros, STARTUP_MICROS) && durationOf(record) > boundMicros,
+    (record) => record.invokedAtMicros >= STARTUP_MICROS && durationOf(record) > boundMicros,
   );
   return (
     slow &&

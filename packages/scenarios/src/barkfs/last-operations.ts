@@ -47,9 +47,9 @@ function describeFailure(
   { operation, outcome, result }: OperationRecord,
   operations: readonly FileOperation[],
 ): string | undefined {
-  // A client may have deleted the shared file, or put a directory in its place.
-  if (operation.f === 'append' && (result === 'ENOENT' || result === 'EISDIR')) return undefined;
   if (outcome === 'open') return 'never finished';
+  // Anything may have happened to the shared file. `checkSuccess` and the namespace model require a cause for an error.
+  if (operation.f === 'append') return undefined;
   if (outcome !== 'ok') return `ended with ${result}`;
   if (operation.f !== 'read') return undefined;
   const written = operations.find((other) => other.f === 'write');

@@ -57,7 +57,9 @@ function eachWorkload(change: (workload: RandomWorkload) => Partial<RandomWorklo
 
 function withOneMaster({ clocks, ...settings }: BarkfsSettings, { faults }: Plan): BarkfsSettings | undefined {
   const hasOperator = settings.workloads.some(({ kind }) => kind === 'operator');
-  if (hasOperator || faults.some((fault) => 'survives' in fault && fault.survives === 'unordered')) return undefined;
+  const mustFailOver = settings.operationBoundMicros !== undefined && faults.length > 0;
+  const isUnordered = faults.some((fault) => 'survives' in fault && fault.survives === 'unordered');
+  if (hasOperator || mustFailOver || isUnordered) return undefined;
   return {
     ...settings,
     raft: { ...settings.raft, spareCount: 0 },

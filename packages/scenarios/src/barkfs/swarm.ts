@@ -12,7 +12,7 @@ import { barkfsLiveness } from './liveness.ts';
 import { CORE_CONVERGES } from './properties/property-names.ts';
 import { clusterOptions, type BarkfsSettings } from './settings.ts';
 import { barkfsSimplifications } from './simplifications.ts';
-import { CALM_PPM, calmPlan } from './swarm/calm-runs.ts';
+import { CALM_PPM, calmPlan, SINGLE_FAULT_PPM, singleFaultPlan } from './swarm/calm-runs.ts';
 import { barkfsBudget, drawFaults, SWARM_FAULT_KINDS, withBarkfsSurvivors } from './swarm/draw-faults.ts';
 import { OPERATOR_COVERAGE, OPERATOR_PPM, withOperator, withOperatorFaults } from './swarm/draw-operator.ts';
 import { SWARM_RUN_MICROS, drawSettings } from './swarm/draw-settings.ts';
@@ -32,7 +32,9 @@ const SPECIAL_RUNS = [
 function drawPlan(streams: RandomStreams, purpose: DrawPurpose): Plan<BarkfsSettings> {
   const drawn = drawSettings(streams.stream('plan'));
   const operator = streams.stream('plan/operator');
-  if (streams.stream('plan/calm').chance(CALM_PPM)) return calmPlan(drawn);
+  const calm = streams.stream('plan/calm');
+  if (calm.chance(CALM_PPM)) return calmPlan(drawn);
+  if (calm.chance(SINGLE_FAULT_PPM)) return singleFaultPlan(calm, drawn);
   const settings = operator.chance(OPERATOR_PPM) ? withOperator(operator, drawn) : drawn;
   const nodeCount = settings.masterCount + settings.chunkServerCount + settings.workloads.length;
   const faults = drawFaults(streams, clusterOptions(settings), nodeCount);
@@ -57,7 +59,7 @@ export const barkfsSwarm: Scenario = defineScenario({
     'while the rest stays faulty. In others, an operator replaces masters, drains and verifies chunk servers, purges ' +
     'files and takes backups. Runs may also stress leases or file expiry, hit one chunk server with a chain of ' +
     'faults, or trigger faults on events such as a new lease or version. A few runs have no faults and require every ' +
-    'operation to be fast.',
+    'operation to be fast. Others have one long fault, which may only delay an operation for a few seconds.',
   duration: SWARM_RUN_MICROS,
   bugs: barkfsZoo,
   rules: {
@@ -119,7 +121,7 @@ export const barkfsSwarm: Scenario = defineScenario({
   },
   checks: (settings) => [
     ...barkfsChecks(settings),
-    // Fault-free runs skip the liveness phase, because it would override their time limit.
+    // Runs with a time limit for operations skip the liveness phase, because it would override that limit.
     liveness({ ...barkfsLiveness(settings), ppm: settings.operationBoundMicros === undefined ? PHASE_PPM : 0 }),
   ],
 });
