@@ -31,26 +31,26 @@ export function anyOperationSucceeds(tested: Tested): Obligation {
 /**
  * Requires a campaign's clients to start operations, and each kind of operation to return a result at least once. If
  * the history is meant to be checked (`hasClients`), a refusal isn't a result, because history checks ignore it. A
- * kind that was tried after a restart must then also return a result there, or no check has seen what survived.
+ * kind that was tried after a server's restart must also return a result then, or no check has seen what survived.
  */
 export function operationObligations(tested: Tested, hasClients: boolean): Obligation[] {
-  const { operations, operationsAfterRestart = {} } = totalOf(tested);
-  const kinds = Object.entries(operations);
+  const kinds = Object.entries(totalOf(tested).operations);
   if (kinds.length === 0) return hasClients ? [{ rule, missing: 'The clients did not start any operations.' }] : [];
   const any = anyOperationSucceeds(tested);
   if (any.missing !== undefined) return [any];
   const hasResult = (outcomes: Counts): boolean => 'ok' in outcomes || ('failed' in outcomes && !hasClients);
-  const afterRestart = new Map(hasClients ? Object.entries(operationsAfterRestart) : []);
+  const groups = activityOfGroups(tested);
   return kinds.map(([kind, all]) => {
-    const isAboutRestart = hasResult(all) && afterRestart.has(kind);
-    const outcomes = isAboutRestart ? afterRestart.get(kind)! : all;
-    const when = isAboutRestart ? ' after a restart' : '';
-    const missing = `No '${kind}' operation returned a result${when} (${describeOutcomes(outcomes)}).`;
+    const afterRestarts = groups.flatMap(([group, { operationsAfterRestart }]) => {
+      const outcomes = operationsAfterRestart?.[kind];
+      return outcomes === undefined ? [] : [{ when: ` after ${group} restarted`, outcomes }];
+    });
+    const unmet = [{ when: '', outcomes: all }, ...afterRestarts].find(({ outcomes }) => !hasResult(outcomes));
     return {
       rule,
       subject: kind,
-      missing: hasResult(outcomes) ? undefined : missing,
-      pending: `a result for ${kind}${when}`,
+      missing: unmet && `No '${kind}' operation returned a result${unmet.when} (${describeOutcomes(unmet.outcomes)}).`,
+      pending: `a result for ${kind}${unmet?.when ?? ''}`,
     };
   });
 }

@@ -136,7 +136,7 @@ it.each([
   ['is not tested', 'never finishes', 'retry'],
 ])('a store %s if it %s reads after a restart', async (verdict, _behavior, outcome) => {
   const server = barksim.program<any, any>({
-    start: (node) => ({ hasRestarted: node.clock.monotonic() > 0 }),
+    start: (node) => ({ hasRestarted: node.disk.cellNames().length > 0 }),
     on: {
       get({ hasRestarted }, { id, key }, from, node) {
         const result = node.disk.cell(key).read();
@@ -154,10 +154,11 @@ it.each([
   });
   const scenario = barksim.defineScenario({
     name: 'restarts',
-    nodes: { server, client },
-    faults: [{ kind: 'crash', nodes: ['server'], at: 200_000, until: 210_000 }],
-    duration: '2s',
+    // Some runs only crash the bystander, or crash the server before it has any data.
+    nodes: { server, client, bystander: barksim.program({ start: () => ({}) }) },
+    faults: ['crash'],
+    duration: '1s',
     checks: [linearizable()],
   });
-  expect(await judge(scenario, 2)).toBe(verdict);
+  expect(await judge(scenario, 60)).toBe(verdict);
 });

@@ -2,6 +2,7 @@
 import type { ProcessStatus } from '../contract/node-kind.ts';
 import type { OperationRecord } from '../history/history.ts';
 import { increase, type Counts, type NodeActivity, type Tested } from '../properties/tested.ts';
+import type { Micros } from '../values/time.ts';
 import type { SimNode } from './node/sim-node.ts';
 import type { World } from './world.ts';
 
@@ -28,23 +29,20 @@ export function testedBy(world: World, isCutShort: boolean): Tested {
 }
 
 function activityByGroup(world: World): Tested['nodes'] {
-  const { nodes, history } = world;
+  const { nodes, history, kindOfOperation } = world;
   const { tally } = world.results;
-  const operations = countOperations(world, history.operations);
-  // A server is a node that records no operations.
-  const restarted = nodes.filter(({ id, bootCount }) => bootCount > 1 && operations[id]!.size === 0);
-  const restartMicros = Math.max(...restarted.map(({ bootMicros }) => bootMicros));
-  const isAfterRestart = ({ invokedAtMicros, outcome }: OperationRecord): boolean =>
-    invokedAtMicros > restartMicros && outcome !== 'open';
-  const afterRestart = countOperations(world, restarted.length === 0 ? [] : history.operations.filter(isAfterRestart));
+  const recorded = nodes.map((): OperationRecord[] => []);
+  for (const record of history.operations) recorded[record.client]!.push(record);
   const groups = new Map<string, Record<string, NodeActivity>>();
-  for (const { id, name, program, nodeKind, bootCount, disk } of nodes) {
+  for (const { id, name, program, nodeKind, bootCount, bootMicros, disk } of nodes) {
     const group = groups.get(program.kind) ?? {};
     groups.set(program.kind, group);
+    // A server is a node that records no operations.
+    const isRestartChecked = kindOfOperation !== undefined && bootCount > 1 && recorded[id]!.length === 0;
     group[name] = {
       boots: bootCount,
-      operations: Object.fromEntries(operations[id]!),
-      ...(afterRestart[id]!.size > 0 && { operationsAfterRestart: Object.fromEntries(afterRestart[id]!) }),
+      operations: countOperations(world, recorded[id]!),
+      ...(isRestartChecked && { operationsAfterRestart: countOperationsAfter(world, bootMicros) }),
       requests: tally.requestsOf(id),
       ...(nodeKind.countsActions === true && { actions: (tally.actions.get(id) ?? 0) + disk.changeCount }),
     };
@@ -52,19 +50,27 @@ function activityByGroup(world: World): Tested['nodes'] {
   return Object.fromEntries(groups);
 }
 
-/** Counts operations by node id, kind and outcome. */
-function countOperations(
-  { nodes, kindOfOperation }: World,
-  records: readonly OperationRecord[],
-): Map<string, Counts>[] {
-  const operations = nodes.map(() => new Map<string, Record<string, number>>());
-  for (const { client, operation, outcome } of records) {
+/** Counts operations by kind and outcome. */
+function countOperations({ kindOfOperation }: World, records: readonly OperationRecord[]): Record<string, Counts> {
+  const kinds = new Map<string, Record<string, number>>();
+  for (const { operation, outcome } of records) {
     const kind = String(kindOfOperation?.(operation) ?? operation?.f ?? 'operation');
-    const outcomes = operations[client]!.get(kind);
-    if (outcomes === undefined) operations[client]!.set(kind, { [outcome]: 1 });
+    const outcomes = kinds.get(kind);
+    if (outcomes === undefined) kinds.set(kind, { [outcome]: 1 });
     else outcomes[outcome] = (outcomes[outcome] ?? 0) + 1;
   }
-  return operations;
+  return Object.fromEntries(kinds);
+}
+
+/** Counts the operations after a restart. Returns none if it came so early that there may be no data to survive it. */
+function countOperationsAfter(world: World, restartMicros: Micros): Record<string, Counts> {
+  const ended = world.history.operations.filter(({ outcome }) => outcome !== 'open');
+  const earlier = ended.filter(({ outcome, returnedAtMicros }) => outcome === 'ok' && returnedAtMicros < restartMicros);
+  const later = ended.filter(({ invokedAtMicros }) => invokedAtMicros > restartMicros);
+  const succeededBefore = countOperations(world, earlier);
+  const after = countOperations(world, later);
+  const isEarly = Object.entries(after).some(([kind, { ok }]) => ok !== undefined && !(kind in succeededBefore));
+  return isEarly ? {} : after;
 }
 
 /** Returns the processes that are running, by name. */

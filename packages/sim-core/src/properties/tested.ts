@@ -23,7 +23,7 @@ export interface NodeActivity {
   readonly boots: number;
   /** The operations that the node recorded in the history, counted by kind and then by outcome. */
   readonly operations: Readonly<Record<string, Counts>>;
-  /** The part of `operations` that started after the last restart of a server, and ended before the run did. */
+  /** For a server whose history is checked, all clients' operations that started and ended after its last restart. */
   readonly operationsAfterRestart?: Readonly<Record<string, Counts>>;
   /** The requests that a process made, counted by target group or host and then by outcome. */
   readonly requests: Readonly<Record<string, Counts>>;
