@@ -224,6 +224,20 @@ describe('a file client', () => {
     expect([answers(operations[0]), report.violations]).toEqual([['ok', 'ok', 'ok', 'ok'], []]);
   });
 
+  it('gets ENOSPC if the only server with a shared chunk is full', () => {
+    const snapshot: FileOperation = { f: 'snapshot', path: '/a', to: '/copy' };
+    const lastAnswers = CHUNK_SERVERS.map((server) => {
+      const { operations } = runScripts({
+        scripts: [[...startingAt(1000, create, write('old'), snapshot), ...startingAt(600, write('new'))]],
+        faults: [{ kind: 'disk-full', at: 1500 * MILLISECOND, nodes: [server] }],
+        settings: { chunkServerCount: CHUNK_SERVERS.length, options: { replicationGoal: 1 } },
+        durationMicros: 3 * SECOND,
+      });
+      return answers(operations[0]).at(-1);
+    });
+    expect(lastAnswers.toSorted()).toEqual(['failed: ENOSPC', 'ok', 'ok', 'ok']);
+  });
+
   it.each([2, 3])('writes elsewhere while any one server is full, with %d replicas', (replicationGoal) => {
     for (const server of CHUNK_SERVERS) {
       const { operations, report } = runScripts({

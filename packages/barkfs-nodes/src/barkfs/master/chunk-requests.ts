@@ -137,25 +137,11 @@ export function serveWaitingClients(master: Master, coordination: ChunkCoordinat
   const isConfirming =
     lease?.confirmed === false && host.clock.monotonic() <= lease.grantedAt + master.options.barkfs.roundTimeoutMicros;
   if (isConfirming) return;
-  if (waiting.some(({ reads }) => !reads)) requestLease(master, coordination, chunk);
+  const hasWriter = waiting.some(({ reads }) => !reads);
+  if (hasWriter) requestLease(master, coordination, chunk);
+  // Even a reader needs disk space if the chunk is yet to be copied.
+  if (coordination.round === null && (hasWriter || chunk.origin !== null)) makeRoom(master, coordination, chunk);
   if (waiting.some(({ reads }) => reads)) startFence(master, chunk, 'clients');
-  makeRoomForCopy(master, chunk);
-}
-
-/**
- * A chunk is copied on the servers that hold its source. If too few of them have space, this fences the source without
- * the full ones, so that it will be cloned to servers that do.
- */
-function makeRoomForCopy(master: Master, copy: ChunkMetadata): void {
-  const source = master.machine.chunks.get(copy.origin?.source ?? 0);
-  if (source === undefined || source.version === 0) return;
-  const coordination = coordinationOf(master, source.handle);
-  if (coordination.round !== null || coordination.clone !== null) return;
-  const servers = roundCandidates(master, copy);
-  const hasFullHolder = servers.length < currentServers(master.rules, coordination, source).length;
-  const isShort = !master.rules.hasEnoughReplicas(servers.length, copy, master.options.barkfs);
-  if (hasFullHolder && isShort && servers.length > 0 && !lacksSpace(master, copy, servers))
-    startRound(master, source, { purpose: 'fence', servers });
 }
 
 /**
@@ -203,26 +189,39 @@ export function replyToWaitingClients(master: Master, coordination: ChunkCoordin
   });
 }
 
-/**
- * Starts raising the chunk's version for a new lease, once the old lease has ended. Excludes servers with full disks.
- * If too few replicas remain, writers wait for re-replication, or get an error if there is no space for it.
- */
+/** Starts raising the chunk's version for a new lease, once the old one has ended and enough holders have space. */
 function requestLease(master: Master, coordination: ChunkCoordination, chunk: ChunkMetadata): void {
   const { rules, host } = master;
   const holders = roundCandidates(master, chunk);
-  const servers = holders.filter((server) => !master.leading.servers.get(server)!.diskIsFull);
+  const servers = withSpace(master, holders);
+  if (!rules.hasEnoughReplicas(servers.length, chunk, master.options.barkfs)) return;
+  if (!rules.leaseIsOver(coordination.lease, servers, host.clock.monotonic())) return;
+  if (servers.length < holders.length) host.probe.sometimes('barkfs/full-server-left-out');
+  startRound(master, chunk, { purpose: 'lease', servers });
+}
+
+/**
+ * Moves a chunk off full disks if too few of its holders have space, or fails its writers if that's impossible. A copy
+ * is made where its source is stored, so it's the source that moves.
+ */
+function makeRoom(master: Master, coordination: ChunkCoordination, chunk: ChunkMetadata): void {
+  const stored = master.machine.chunks.get(chunk.origin?.source ?? 0) ?? chunk;
+  const holders = roundCandidates(master, stored);
+  const servers = withSpace(master, holders);
+  if (master.rules.hasEnoughReplicas(servers.length, chunk, master.options.barkfs)) return;
+  const { round, clone, missing } = coordinationOf(master, stored.handle);
   const hasFullHolder = servers.length < holders.length;
-  if (rules.hasEnoughReplicas(servers.length, chunk, master.options.barkfs)) {
-    const isFree = rules.leaseIsOver(coordination.lease, servers, host.clock.monotonic());
-    if (!isFree) return;
-    if (hasFullHolder) host.probe.sometimes('barkfs/full-server-left-out');
-    startRound(master, chunk, { purpose: 'lease', servers });
-  } else if (lacksSpace(master, chunk, servers) || (hasFullHolder && servers.length === 0)) {
-    refuseWaitingClients(coordination, 'ENOSPC', ({ reads }) => !reads, host);
-  } else if (hasFullHolder) {
+  const awaitsClone = missing > 0 && !stored.isLeased;
+  if (lacksSpace(master, chunk, servers) || (hasFullHolder && servers.length === 0 && !awaitsClone)) {
+    refuseWaitingClients(coordination, 'ENOSPC', ({ reads }) => !reads, master.host);
+  } else if (hasFullHolder && servers.length > 0 && round === null && clone === null) {
     // This fence leaves the chunk under-replicated, so it will be cloned to servers that have space.
-    startRound(master, chunk, { purpose: 'fence', servers });
+    startRound(master, stored, { purpose: 'fence', servers });
   }
+}
+
+function withSpace({ leading }: MasterNode, servers: readonly NodeId[]): NodeId[] {
+  return servers.filter((server) => !leading.servers.get(server)!.diskIsFull);
 }
 
 /** Whether the chunk cannot get enough replicas because disks are full. */
