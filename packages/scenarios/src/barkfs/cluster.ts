@@ -37,11 +37,13 @@ export function barkfsObservers(settings: BarkfsSettings): Check[] {
   return [
     masterKit,
     observer(
-      (view, report, { faults, liveness }) =>
+      (view, report, { faults, liveness, interventions = [] }) =>
         barkfsObserver(view, report, clusterOptions(settings), {
           faults,
           quietFromMicros: liveness === undefined ? settings.quietFromMicros : null,
           expectsSuccess: settings.lastOperationsBoundMicros !== undefined,
+          // Messages that the shrinker drops are further faults, which BarkFS may not be able to mask.
+          operationBoundMicros: interventions.length === 0 ? settings.operationBoundMicros : undefined,
         }),
       BARKFS_HARMS,
     ),

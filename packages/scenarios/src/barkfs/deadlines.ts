@@ -1,7 +1,7 @@
 /** Properties that must hold within a time limit after the last fault. */
 import { isCorrupt, type BarkfsOptions, type ChunkMetadata, type ChunkServerState } from '@barksim/barkfs-nodes/barkfs';
-import { at, formatMicros, SECOND, type Check, type Micros, type NodeId } from '@barksim/authoring';
-import type { OperationRecord, WorldView } from '@barksim/authoring/protocols';
+import { at, formatMicros, type Check, type Micros, type NodeId } from '@barksim/authoring';
+import type { WorldView } from '@barksim/authoring/protocols';
 import { hasAllBlocks } from './properties/models/lost-blocks.ts';
 import { activeServers, countRacks } from './properties/placement-checks.ts';
 import { findReplica } from './properties/models/replica-view.ts';
@@ -11,7 +11,6 @@ import { findLeadingMaster, newestMetadata, type LeadingMaster } from './masters
 import {
   DRAINED,
   PLACEMENT,
-  PROMPT,
   REPLICATION_RESTORED,
   SERVERS_REGISTERED,
   USABLE_AGAIN,
@@ -68,15 +67,6 @@ export function barkfsDeadlines(settings: BarkfsSettings): Check[] {
         // Operations on a lost chunk fail at once, unless they're waiting for a server that may have it.
         return options.chunkServers.every((server) => view.isUp(server)) ? failure : undefined;
       },
-    );
-  }
-  const { operationBoundMicros } = settings;
-  if (operationBoundMicros !== undefined) {
-    add(
-      lastOperationsBoundMicros ?? replicationBoundMicros,
-      PROMPT,
-      `every operation finishes within ${formatMicros(operationBoundMicros)}`,
-      (view) => findSlowOperation(view, operationBoundMicros),
     );
   }
   return deadlines;
@@ -158,20 +148,4 @@ function holdsCurrentReplica(view: WorldView, server: NodeId, chunk: ChunkMetada
   return isCorrupt(replica)
     ? view.monotonicClockOf(server) - replica.corruptSince < boundMicros
     : (findReplica(view, server, chunk.handle)?.version ?? -1) >= chunk.version;
-}
-
-/** The time a new cluster needs to elect a leader and register its chunk servers. */
-export const STARTUP_MICROS = 2 * SECOND;
-
-/** Describes the first operation that took longer than `boundMicros`, if there is one. */
-function findSlowOperation(view: WorldView, boundMicros: Micros): string | undefined {
-  const durationOf = ({ outcome, invokedAtMicros, returnedAtMicros }: OperationRecord): Micros =>
-    (outcome === 'open' ? view.nowMicros : returnedAtMicros) - invokedAtMicros;
-  const slow = view.history.operations.find(
-    (record) => record.invokedAtMicros >= STARTUP_MICROS && durationOf(record) > boundMicros,
-  );
-  return (
-    slow &&
-    `${slow.operation.f} ${slow.operation.path} by ${view.nameOf(slow.client)} took ${formatMicros(durationOf(slow))}`
-  );
 }

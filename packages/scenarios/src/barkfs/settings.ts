@@ -31,7 +31,7 @@ export interface BarkfsSettings {
   readonly replicationBoundMicros: Micros;
   /** If set, clients must be able to write and read a file this soon after the last fault (`barkfs/usable-again`). */
   readonly lastOperationsBoundMicros?: Micros;
-  /** If set, every operation must finish within this time, even during a fault (`barkfs/prompt`). */
+  /** If set, every operation must be served within this time, even during a fault (`barkfs/prompt`). */
   readonly operationBoundMicros?: Micros;
 }
 

@@ -19,7 +19,7 @@ import { newObserverState } from './observer-context.ts';
 import { checkRest } from './rest-checks.ts';
 import { checkConduct } from './server-conduct-checks.ts';
 import { checkServer, onServerAbort, onServerBoot } from './server-checks.ts';
-import { checkReplacementEnds } from './success-checks.ts';
+import { checkPrompt, checkReplacementEnds } from './success-checks.ts';
 
 /** Describes a run's faults, which determine the guarantees that can be checked. */
 export interface PlannedFaults {
@@ -30,13 +30,15 @@ export interface PlannedFaults {
   readonly cancelsOperations?: boolean;
   /** Whether operations that start after the last fault must succeed. Default: false. */
   readonly expectsSuccess?: boolean;
+  /** If set, every operation must be served within this time, even during the faults. */
+  readonly operationBoundMicros?: Micros | undefined;
 }
 
 export function barkfsObserver(
   view: WorldView,
   report: Reporter,
   options: BarkfsOptions,
-  { faults, quietFromMicros, cancelsOperations = false, expectsSuccess = false }: PlannedFaults,
+  { faults, quietFromMicros, cancelsOperations = false, expectsSuccess = false, operationBoundMicros }: PlannedFaults,
 ): Observer {
   const context: ObserverContext = {
     view,
@@ -48,6 +50,7 @@ export function barkfsObserver(
     ),
     cancelsOperations,
     expectsSuccess,
+    operationBoundMicros,
     state: newObserverState(),
   };
   const firstServer = options.masters.length;
@@ -84,6 +87,7 @@ export function barkfsObserver(
         if (record.outcome !== 'open') continue;
         if (record.operation.f === 'read') checkUnsuccessfulRead(context, record);
         checkReplacementEnds(context, record);
+        checkPrompt(context, record);
       }
       checkFinalMetadata(context);
       checkFinalNamespace(context);

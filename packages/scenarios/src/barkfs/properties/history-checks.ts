@@ -16,7 +16,7 @@ import { addNamespaceOperation, checkNamespace } from './namespace-checks.ts';
 import { chunkOf, ledgerOf, type ObserverContext } from './observer-context.ts';
 import { APPEND, NAMESPACE_LINEARIZABLE, READ_FRESHNESS, WRITE_WHOLE } from './property-names.ts';
 import { checkReadContents, checkStat } from './read-checks.ts';
-import { checkReplacementEnds, checkSuccess } from './success-checks.ts';
+import { checkPrompt, checkReplacementEnds, checkSuccess } from './success-checks.ts';
 
 export function checkHistory(context: ObserverContext): void {
   const { view, state, options } = context;
@@ -26,6 +26,7 @@ export function checkHistory(context: ObserverContext): void {
   while (state.endedSeen < ended.length) {
     const record = ended[state.endedSeen++]!;
     addNamespaceOperation(state.namespace, record);
+    checkPrompt(context, record);
     if (!state.knowsMetadata) continue;
     if (record.outcome !== 'ok') {
       checkError(context, record);

@@ -25,6 +25,7 @@ export interface ObserverContext {
   readonly hasBoundedDrift: boolean;
   readonly cancelsOperations: boolean;
   readonly expectsSuccess: boolean;
+  readonly operationBoundMicros: Micros | undefined;
   state: ObserverState;
 }
 

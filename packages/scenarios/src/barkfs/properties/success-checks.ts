@@ -1,4 +1,4 @@
-/** Checks operations that start after the last fault. They may only fail on bad arguments, as with `ENOENT`. */
+/** Checks the operations that no fault should hinder. They may only fail on bad arguments, as with `ENOENT`. */
 import type { ChunkHandle, FileOperation, MasterState } from '@barksim/barkfs-nodes/barkfs';
 import { formatMicros, SECOND, type Micros } from '@barksim/authoring';
 import type { OperationRecord } from '@barksim/authoring/protocols';
@@ -7,7 +7,7 @@ import { oldestLocationMicros, possibleFiles } from './models/file-names.ts';
 import { isNamespaceError } from './models/namespace-model.ts';
 import { faultsExplainDataLoss } from './models/unavailable-chunks.ts';
 import { chunkOf, type ObserverContext } from './observer-context.ts';
-import { SUCCESS_AFTER_FAULTS } from './property-names.ts';
+import { PROMPT, SUCCESS_AFTER_FAULTS } from './property-names.ts';
 
 const DATA_OPERATIONS: readonly FileOperation['f'][] = ['read', 'write', 'append', 'stat', 'snapshot', 'truncate'];
 
@@ -23,6 +23,21 @@ export function checkSuccess(context: ObserverContext, record: OperationRecord):
     `${request} by ${view.nameOf(client)} ended with ${result} (outcome: ${outcome})`,
     [client],
   );
+}
+
+/** The time a new cluster needs to elect a leader and register its chunk servers. */
+export const STARTUP_MICROS = 2 * SECOND;
+
+/** Checks that an operation is served within `operationBoundMicros`, in a run whose faults BarkFS must mask. */
+export function checkPrompt({ view, report, operationBoundMicros }: ObserverContext, record: OperationRecord): void {
+  const { operation, client, result, invokedAtMicros } = record;
+  if (operationBoundMicros === undefined || invokedAtMicros < STARTUP_MICROS) return;
+  const durationMicros = view.nowMicros - invokedAtMicros;
+  const isRefused = result === 'ENOSPC' || result === 'EIO';
+  if (durationMicros <= operationBoundMicros && !isRefused) return;
+  const end = isRefused ? `ended with ${result}` : `took ${formatMicros(durationMicros)}`;
+  const seen = `${operation.f} ${operation.path} by ${view.nameOf(client)} ${end}`;
+  report.violation(PROMPT, `every operation is served within ${formatMicros(operationBoundMicros)}`, seen, [client]);
 }
 
 /** How long an operator's command may take after the last fault. This allows for an election or two. */

@@ -5,7 +5,7 @@
  */
 import { MILLISECOND, SECOND, type Fault, type RandomStream } from '@barksim/authoring';
 import type { Plan } from '@barksim/authoring/protocols';
-import { STARTUP_MICROS } from '../deadlines.ts';
+import { STARTUP_MICROS } from '../properties/success-checks.ts';
 import { changeWorkloads, clusterOptions, QUICK_DISK, withQuietNetwork, type BarkfsSettings } from '../settings.ts';
 import { DEFAULT_WEIGHTS } from '../workload/workload.ts';
 import { QUIET_FROM_MICROS } from './draw-settings.ts';
@@ -38,7 +38,7 @@ export function calmPlan(drawn: BarkfsSettings): Plan<BarkfsSettings> {
 }
 
 export function singleFaultPlan(random: RandomStream, drawn: BarkfsSettings): Plan<BarkfsSettings> {
-  const { settings } = calmPlan(drawn);
+  const settings = changeWorkloads(calmPlan(drawn).settings, { stopAtMicros: QUIET_FROM_MICROS + SECOND });
   return {
     settings: {
       ...settings,
