@@ -197,6 +197,18 @@ describe('a file client', () => {
     expect(root?.result).toEqual({ kind: 'directory' });
   });
 
+  it('reports a directory that replaces the file during a stat', () => {
+    const down: Fault = { kind: 'kill', at: 1300 * MILLISECOND, until: 2 * SECOND, nodes: CHUNK_SERVERS };
+    const { operations } = run(
+      [
+        [...startingAt(1000, create, write('woof')), ...startingAt(400, { f: 'stat', path: '/a' })],
+        startingAt(1600, { f: 'delete', path: '/a' }, { f: 'mkdir', path: '/a' }),
+      ],
+      [down],
+    );
+    expect(operations[0]!.at(-1)!.result).toEqual({ kind: 'directory' });
+  });
+
   it('gets ENOSPC if the chunk servers are full, and can still read', () => {
     const full: Fault = { kind: 'disk-full', at: 1500 * MILLISECOND, until: 9 * SECOND, nodes: CHUNK_SERVERS };
     const { operations, report } = run(

@@ -161,7 +161,10 @@ function onNamespaceResult(
 }
 
 function onChunkNotFound(context: ClientContext, active: ActiveOperation, message: ReplyOf<'chunk-not-found'>): void {
-  if (!isReading(active) || message.errno !== 'EOF') {
+  if (active.file !== null && message.errno === 'EISDIR') {
+    // A directory has replaced the file while `stat` was finding its size.
+    restartOperation(context, active);
+  } else if (!isReading(active) || message.errno !== 'EOF') {
     endFailed(context.state, active, message.errno === 'EOF' ? 'EINVAL' : message.errno);
   } else if (active.file !== null || isOtherFile(active, message.fileId)) {
     restartOperation(context, active);
