@@ -122,7 +122,7 @@ export class SpecBuilder {
       ...(endRules && { endRules }),
       ...(checks.phase && { liveness: demandOf(checks.phase, servers, definition.locate) }),
       harms: definition.harmsOf(checks, cluster),
-      kindOfOperation: checks.kindOfOperation,
+      historyUse: checks.historyUse?.(checked.facts),
       checkKeys: declared.map(({ cacheKey }) => cacheKey),
       quietFromMicros,
     };

@@ -106,7 +106,7 @@ function describe(definition: Definition): Scenario {
       return [...new Set(sample().cluster.nodeKinds)];
     },
     get hasClients() {
-      return sample().cluster.hasClients || sample().checks.kindOfOperation !== undefined;
+      return sample().cluster.hasClients || sample().checks.historyUse !== undefined;
     },
     get hasChecks() {
       const { checks, cluster, extension } = sample();

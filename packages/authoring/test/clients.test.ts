@@ -1,4 +1,5 @@
 /** Runs each kind of client against a correct server and a buggy one. */
+import { keyValue } from '@barksim/checkers';
 import { runSeed, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { IS_LONG_RUN, sized, SLOW } from '../../../testing/test-kit.ts';
@@ -214,4 +215,33 @@ describe.each([
       expect(findViolation(client, data, wrong, property)).toMatchObject({ property: name });
     },
   );
+});
+
+describe('a node that records operations for two clients', () => {
+  /** Records a write, then two overlapping reads that miss it. */
+  function verdictOf(writer?: string, reader?: string): string {
+    const recorder = program<{ ids: number[] }>({
+      start(node) {
+        const { history } = node;
+        history.ok(history.invoke({ f: 'put', key: 'x', value: 1, session: writer }), null);
+        node.after(1_000, 'end');
+        return { ids: [1, 2].map(() => history.invoke({ f: 'get', key: 'x', session: reader })) };
+      },
+      timers: {
+        end({ ids }, _data, node) {
+          for (const id of ids) node.history.ok(id, null);
+        },
+      },
+    });
+    const checks = [sequentiallyConsistent(keyValue())];
+    return runSeed(defineScenario({ name: 'sessions', nodes: { recorder }, faults: [], checks }), '1').verdict;
+  }
+
+  it('only has to keep the order within each session', () => {
+    expect([verdictOf('a', 'b'), verdictOf('a', 'a')]).toEqual(['pass', 'violation']);
+  });
+
+  it('must name the sessions', () => {
+    expect(() => verdictOf()).toThrow('recorder has several operations in progress at once');
+  });
 });

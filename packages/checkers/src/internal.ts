@@ -14,7 +14,7 @@ export { MalformedHistory } from './history/malformed-history.ts';
 export { checkHistory } from './registers/check-registers.ts';
 export { findFirstViolation, historyBefore, type HistoryVerdict } from './check-prefixes.ts';
 export { validateOperations } from './linearizability/check-linearizability.ts';
-export { checkTransactions, LIST_TRANSACTIONS } from './transactions/client-transactions.ts';
+export { checkTransactions, LIST_FLOW, LIST_TRANSACTIONS } from './transactions/client-transactions.ts';
 export { CONSISTENCY_MODELS, TRANSACTION_LEVELS, type TransactionLevel } from './transactions/consistency-models.ts';
 export { addToGroup, groupBy } from './history/group-by.ts';
 export { countLeading } from './history/count-leading.ts';

@@ -46,6 +46,7 @@ export * from './properties/rules.ts';
 export type * from './properties/obligation.ts';
 export {
   activityOfGroups,
+  ANY_TIME,
   isEmptyRun,
   addCounts,
   CountSum,
@@ -58,7 +59,7 @@ export {
   type NodeActivity,
   type Tested,
 } from './properties/tested.ts';
-export type { History, OperationRecord } from './history/history.ts';
+export type { History, HistoryUse, OperationRecord } from './history/history.ts';
 export type { LivenessCore, LivenessDemand } from './properties/liveness.ts';
 export type { NodeCycle, Starvation, UndeliveredMessages } from './starvation/starvation.ts';
 

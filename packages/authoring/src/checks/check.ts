@@ -42,11 +42,8 @@ export interface Checker {
   readonly countAs?: (name: string) => Checker;
   /** The properties whose violation causes user-visible harm, such as data loss. Default: none. */
   readonly harms?: Harms;
-  /**
-   * Set if the check ignores refused operations. It returns an operation's kind, and each kind must get a result in
-   * some run (`operations/succeed`).
-   */
-  readonly kindOfOperation?: ((operation: any) => string) | undefined;
+  /** Set if the check verifies the history against a model. The campaign must then give it results to check. */
+  readonly historyUse?: Property['historyUse'] | undefined;
   /** Whether a run without a fixed duration continues until the check holds. */
   readonly waits?: boolean;
   /** Whether the check might fail in a shortened run just because the nodes didn't have time to finish their work. */
@@ -109,7 +106,7 @@ export class CheckList {
   readonly phase: LivenessOptions | undefined;
   readonly waits: boolean;
   readonly harms: Harms;
-  readonly kindOfOperation: Checker['kindOfOperation'];
+  readonly historyUse: Checker['historyUse'];
 
   /** Throws ContractError if the list or one of its checks is invalid. */
   constructor(checks: readonly Check[], locate: Locate) {
@@ -120,7 +117,7 @@ export class CheckList {
     this.phase = this.#findOnly('phase', 'liveness()');
     this.waits = this.checkers.some(({ waits }) => waits === true);
     this.harms = Object.assign({}, ...this.checkers.map(({ harms }) => harms));
-    this.kindOfOperation = this.checkers.find(({ kindOfOperation }) => kindOfOperation !== undefined)?.kindOfOperation;
+    this.historyUse = this.checkers.find(({ historyUse }) => historyUse !== undefined)?.historyUse;
   }
 
   get propertyNames(): string[] {

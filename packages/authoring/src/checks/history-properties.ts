@@ -4,6 +4,7 @@ import {
   byReturn,
   checkHistory,
   checkTransactions,
+  LIST_FLOW,
   LIST_TRANSACTIONS,
   TRANSACTION_LEVELS,
   type HistoryVerdict,
@@ -16,7 +17,7 @@ import { holdsLock } from '../clients/clients.ts';
 import { DURATION, limitToMicros, type Duration } from '../duration.ts';
 import type { NodeView } from '../node-view.ts';
 import type { Check } from './check.ts';
-import { judgeHistory, operationsOf, type HistoryChecker } from './judge-history.ts';
+import { historyUseOf, judgeHistory, operationsOf, type HistoryChecker } from './judge-history.ts';
 import { checkOf } from './property-checks.ts';
 import type { Moment, Property, RunFacts } from './property.ts';
 
@@ -70,7 +71,8 @@ export function sequentiallyConsistent(model?: Specification): Check {
   return checkOf(
     historyProperty(SEQUENTIAL, (run) => {
       const specification = model ?? modelOfClients(SEQUENTIAL.name, run);
-      return { model: specification, check: (operations) => checkSequentialOrder(operations, specification) };
+      const check: HistoryChecker['check'] = (operations) => checkSequentialOrder(operations, specification);
+      return { model: specification, usesSessions: true, check };
     }),
   );
 }
@@ -146,9 +148,12 @@ export function serializable(options: { readonly level?: TransactionLevel } = {}
   } as const;
   const checker: HistoryChecker = {
     model: LIST_TRANSACTIONS,
+    kindOf: kindOfTransaction,
+    flow: LIST_FLOW,
+    usesSessions: level.startsWith('strong-session'),
     check: (operations, refused) => checkTransactions(operations, refused, level),
   };
-  return checkOf({ ...historyProperty(described, () => checker), kindOfOperation: kindOfTransaction });
+  return checkOf(historyProperty(described, () => checker));
 }
 
 /** Classifies a transaction by its steps, so that a database can't pass by aborting all reads or all writes. */
@@ -218,8 +223,11 @@ export function uniqueResults(f?: string): Check {
         }
         const nodes = [...new Set([first.client, record.client])];
         const names = nodes.map((node) => view.nameOf(node));
+        const got =
+          names.length === 1 ? `${names[0]} got ${result} twice` : `${names.join(' and ')} both got ${result}`;
         return {
-          seen: names.length === 1 ? `${names[0]} got ${result} twice` : `${names.join(' and ')} both got ${result}`,
+          seen: `${got} (op${first.id} and op${record.id})`,
+          about: [first, record].map(({ id }) => ({ type: 'operation', id })),
           nodes,
           at: { eventIndex: record.returnedEventIndex, atMicros: record.returnedAtMicros },
           evidence: first.returnedEventIndex,
@@ -293,7 +301,7 @@ function historyProperty(
 ): Property {
   return {
     ...described,
-    kindOfOperation: (operation) => operation?.f,
+    historyUse: (run) => historyUseOf(() => checkerFor(run)),
     isChecked: 'at the end',
     applies: hasCompleted(),
     check: (_nodes, { view }, run) => judgeHistory(view, checkerFor(run)),
@@ -301,7 +309,7 @@ function historyProperty(
 }
 
 function checkModel(model: Specification | undefined, owner: string): void {
-  if (model === undefined || typeof model?.apply === 'function') return;
+  if (model === undefined || (typeof model === 'object' && typeof model?.apply === 'function')) return;
   throw new ContractError(`invalid argument to ${owner}: expected nothing, or a model such as keyValue()`);
 }
 

@@ -18,6 +18,7 @@ import {
   formatMicros,
   type EventPosition,
   type History,
+  type HistoryUse,
   type OperationRecord,
   type ViolationEvents,
   type WorldView,
@@ -28,15 +29,39 @@ type Model = Pick<Specification, 'name' | 'functions' | 'validate' | 'hasNamedAr
 
 export interface HistoryChecker {
   readonly model: Model;
+  /** Returns the kind that an operation is counted as. Default: its `f`. */
+  readonly kindOf?: HistoryUse['kindOf'];
+  /** Finds the values that successful operations write and read. Default: the model's `flow`. */
+  readonly flow?: Pick<NonNullable<Model['flow']>, 'produces' | 'requires'>;
+  /** Whether the check depends on which client each operation belongs to. */
+  readonly usesSessions?: boolean;
   /** Returns the operations to check. Default: all. */
   readonly select?: (operations: readonly Operation[]) => readonly Operation[];
   /** `refused` has the operations that certainly didn't take effect. */
   readonly check: (operations: readonly Operation[], refused: readonly Operation[]) => HistoryVerdict;
 }
 
+/** `create` is only called once there is an operation, because it throws if the clients' data type is unknown. */
+export function historyUseOf(create: () => HistoryChecker): HistoryUse {
+  let created: HistoryChecker | undefined;
+  const checker = (): HistoryChecker => (created ??= create());
+  return {
+    kindOf: (operation) => checker().kindOf?.(operation) ?? operation?.f,
+    valuesOf(record) {
+      const { model, flow = model.flow } = checker();
+      const operation = operationOf(record, model);
+      // A run that is cut short may end before its history is validated.
+      if (flow === undefined || findProblem(operation, model) !== undefined) return { written: [], read: [] };
+      const withKey = (values: readonly unknown[] = []): string[] => values.map((value) => `${operation.key} ${value}`);
+      return { written: withKey(flow.produces(operation)), read: withKey(flow.requires(operation)) };
+    },
+  };
+}
+
 /** Checks a run's history. Throws ContractError if a client's request doesn't fit the model. */
 export function judgeHistory(view: WorldView, checker: HistoryChecker): Finding | undefined {
   const { history } = view;
+  if (checker.usesSessions === true) requireSessions(view);
   // Formatting the times is slow, and only a violation needs them.
   let verdict = decide(history.operations, checker);
   if (verdict.verdict === 'violation') verdict = decide(history.operations, checker, view);
@@ -49,6 +74,20 @@ export function judgeHistory(view: WorldView, checker: HistoryChecker): Finding 
   const involved = history.operations.filter(({ id }) => witness.some((one) => one.id === id));
   const nodes = [...new Set(involved.map(({ client }) => client))];
   return { seen: explanation, ...contradictionOf(history, last, witness), nodes };
+}
+
+/** Throws ContractError if a node seems to record the operations of several clients, without telling them apart. */
+function requireSessions(view: WorldView): void {
+  const busyUntil = new Map<number, number>();
+  for (const { client, operation, outcome, invokedAtMicros, returnedAtMicros } of view.history.operations) {
+    if (operation?.session !== undefined) continue;
+    if (invokedAtMicros < (busyUntil.get(client) ?? 0))
+      throw new ContractError(
+        `cannot check each client's order, because ${view.nameOf(client)} has several operations in progress at once: ` +
+          "say whose they are, as in history.invoke({ f: 'get', key, session: client })",
+      );
+    busyUntil.set(client, outcome === 'open' ? 0 : returnedAtMicros);
+  }
 }
 
 /** With a `view`, finds the first violation, and uses client names and virtual times in its explanation. */
@@ -118,13 +157,15 @@ export function operationsOf(records: readonly OperationRecord[], model: Model, 
 
 function operationOf(record: OperationRecord, { hasNamedArguments }: Model, view?: WorldView): Operation {
   const { id, client, invokedOrder, outcome, result } = record;
-  const { f, ...fields } = record.operation;
+  const { f, session, ...fields } = record.operation;
   const { key, value, expected } = hasNamedArguments === true ? { value: fields } : fields;
   const returnedOrder = outcome === 'ok' ? record.returnedOrder : Infinity;
-  const operation = { id, client, f, key, value, expected, result, invokedOrder, returnedOrder };
+  const name = view?.nameOf(client) ?? client;
+  const caller = session === undefined ? name : `${name} (session ${session})`;
+  const operation = { id, client: caller, f, key, value, expected, result, invokedOrder, returnedOrder };
   if (view === undefined) return operation;
   const times = [formatMicros(record.invokedAtMicros), formatMicros(record.returnedAtMicros)] as const;
-  return { ...operation, client: view.nameOf(client), times };
+  return { ...operation, times };
 }
 
 /**

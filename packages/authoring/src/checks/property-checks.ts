@@ -32,7 +32,7 @@ export function checkerOf(property: Property): Checker {
     ...(property.isReadyMade === true && { cacheKey: `${name}: ${property.expected}` }),
     ...(property.needsClock === true && { needsClock: true }),
     countedAs: property.countedAs,
-    kindOfOperation: property.kindOfOperation,
+    historyUse: property.historyUse,
     countAs: (countedAs: string) => checkerOf({ ...property, countedAs }),
     ...(harm !== undefined && { harms: checkHarms({ [name]: harm }) }),
   };

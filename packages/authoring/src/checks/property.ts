@@ -4,6 +4,7 @@ import type {
   EventPosition,
   Harm,
   History,
+  HistoryUse,
   Micros,
   NodeId,
   GracePeriod,
@@ -36,8 +37,8 @@ export interface Property {
   readonly isPrefixClosed?: boolean;
   /** See `Checker.needsClock`. */
   readonly needsClock?: boolean;
-  /** See `Checker.kindOfOperation`. */
-  readonly kindOfOperation?: (operation: any) => string;
+  /** See `Checker.historyUse`. */
+  readonly historyUse?: (run: RunFacts) => HistoryUse;
   /** Whether the property runs no user code, so that `name` and `expected` fully identify it. */
   readonly isReadyMade?: boolean;
   /** The data involved in a violation, such as a query's tables. Only used by `at` and `eventually`. */

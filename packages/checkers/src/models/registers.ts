@@ -125,6 +125,8 @@ function groupsOfValues(operations: readonly Operation[]): readonly (readonly Op
 
 function validateOperation(operation: Operation): void {
   const { f, value, result } = operation;
+  if ((f === 'put' || f === 'write') && value === undefined)
+    throw malformedOperation(operation, 'has no "value" field', 'a value or null');
   if (f === 'cas' && !isPending(operation) && typeof result !== 'boolean') {
     const expected = 'true if it replaced the value, or false if the value was different';
     throw malformedOperation(operation, `returned ${describeValue(result)}`, expected);

@@ -4,7 +4,7 @@ import { canonicalText } from '../history/canonical-text.ts';
 import { describeOperation, describeValue } from '../history/describe-operation.ts';
 import { malformedOperation } from '../history/malformed-history.ts';
 import { byInvocation, byReturn, isPending, type Operation } from '../history/operation.ts';
-import type { Specification } from '../models/specification.ts';
+import type { Specification, ValueFlow } from '../models/specification.ts';
 import { checkListAppend } from './check-anomalies.ts';
 import { forbids, type TransactionLevel } from './consistency-models.ts';
 import type { Transaction } from './transaction.ts';
@@ -29,6 +29,15 @@ export const LIST_TRANSACTIONS: Pick<Specification, 'name' | 'functions' | 'vali
     const expected = `the steps ${describeValue(steps)}, with the list in each read`;
     throw malformedOperation(operation, `returned ${describeValue(result)}`, expected);
   },
+};
+
+/** The elements that a transaction appends, and the oldest element of each list that it reads. */
+export const LIST_FLOW: Pick<ValueFlow, 'produces' | 'requires'> = {
+  produces: ({ value }) => (value as Step[]).flatMap(([f, ...entry]) => (f === 'append' ? [canonicalText(entry)] : [])),
+  requires: ({ result }) =>
+    (result as Step[]).flatMap(([f, key, list]) =>
+      f === 'r' && Array.isArray(list) && list.length > 0 ? [canonicalText([key, list[0]])] : [],
+    ),
 };
 
 function isStep(step: unknown): step is Step {

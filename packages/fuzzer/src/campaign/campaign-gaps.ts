@@ -4,7 +4,7 @@ import { checkObligations, completeRuns, exposedValues, someCheck } from '../obl
 import { missingFields } from '../obligations/extra-runs.ts';
 import { faultObligations } from '../obligations/faults.ts';
 import { findUnmet, gapOf } from '../obligations/gaps.ts';
-import { operationObligations } from '../obligations/operations.ts';
+import { operationObligations, readBackObligations } from '../obligations/operations.ts';
 import { verdictOf, type CampaignResult } from './campaign-result.ts';
 
 /** Adds the list of untested checks and faults to a result. Merge shards first, since each covers only some. */
@@ -22,6 +22,7 @@ function listObligations(scenario: Scenario, result: CampaignResult): Obligation
   return [
     ...completeRuns(tested),
     ...operationObligations(tested, scenario.hasClients === true),
+    ...readBackObligations(tested),
     someCheck(scenario, tested),
     ...checkObligations(tested),
     ...(scenario.extension?.obligations?.ofCampaign(tested) ?? []),

@@ -2,6 +2,7 @@
 import {
   activityOfGroups,
   addCounts,
+  ANY_TIME,
   describeOutcomes,
   totalActivity,
   type Counts,
@@ -11,6 +12,9 @@ import {
 } from '@barksim/sim-core';
 
 const rule = 'operations/succeed';
+
+/** How many restarts it takes to be sure. After a single one, clients may well overwrite the data before they read it. */
+const ENOUGH_RESTARTS = 10;
 
 /** Sums the outcome counts across all operation kinds. */
 export function outcomesOfOperations({ operations }: NodeActivity): Counts {
@@ -52,5 +56,16 @@ export function operationObligations(tested: Tested, hasClients: boolean): Oblig
       missing: unmet && `No '${kind}' operation returned a result${unmet.when} (${describeOutcomes(unmet.outcomes)}).`,
       pending: `a result for ${kind}${unmet?.when ?? ''}`,
     };
+  });
+}
+
+/** Requires that clients read acknowledged data, also across restarts. Otherwise, a store could lose it unnoticed. */
+export function readBackObligations({ readBacks = {} }: Tested): Obligation[] {
+  return Object.entries(readBacks).map(([group, { read = 0, unread = 0 }]) => {
+    const isAboutRestart = group !== ANY_TIME;
+    const isUntested = read === 0 && (!isAboutRestart || unread >= ENOUGH_RESTARTS);
+    const data = isAboutRestart ? `data from before a restart of ${group}` : 'data that a client had written';
+    const missing = `No operation returned ${data}, so the history check couldn't notice its loss. Read the data back.`;
+    return { rule, subject: 'read-back', missing: isUntested ? missing : undefined };
   });
 }

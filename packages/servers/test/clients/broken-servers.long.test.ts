@@ -130,19 +130,26 @@ it.each(['r', 'append'])("a database is not tested if it aborts every transactio
   expect(await judge(scenario, 2)).toBe('is not tested');
 });
 
-it.each([
-  ['passes', 'serves', 'ok'],
-  ['is not tested', 'refuses', 'refused'],
-  ['is not tested', 'never finishes', 'retry'],
-])('a store %s if it %s reads after a restart', async (verdict, _behavior, outcome) => {
+/** Decides how a store answers a read. `isOld` says whether it stored the value before its last restart. */
+type Reply = (read: { value: unknown; hasRestarted: boolean; isOld: boolean }) => 'ok' | 'refused' | 'retry';
+
+it.each<[string, string, Reply]>([
+  ['passes', 'serves every read', () => 'ok'],
+  ['is not tested', 'refuses reads after a restart', ({ hasRestarted }) => (hasRestarted ? 'refused' : 'ok')],
+  ['is not tested', 'never finishes reads after a restart', ({ hasRestarted }) => (hasRestarted ? 'retry' : 'ok')],
+  ['is not tested', 'refuses to read what it stored before a restart', ({ isOld }) => (isOld ? 'refused' : 'ok')],
+  ['is not tested', 'only serves reads of missing keys', ({ value }) => (value === undefined ? 'ok' : 'refused')],
+])('a store %s if it %s', async (verdict, _behavior, reply) => {
   const server = barksim.program<any, any>({
-    start: (node) => ({ hasRestarted: node.disk.cellNames().length > 0 }),
+    start: (node) => ({ hasRestarted: node.disk.cellNames().length > 0, newKeys: {} }),
     on: {
-      get({ hasRestarted }, { id, key }, from, node) {
-        const result = node.disk.cell(key).read();
-        node.sendWhenDurable(from, { type: 'answer', id, result, outcome: hasRestarted ? outcome : 'ok' });
+      get({ hasRestarted, newKeys }, { id, key }, from, node) {
+        const value = node.disk.cell(key).read();
+        const outcome = reply({ value, hasRestarted, isOld: value !== undefined && !(key in newKeys) });
+        node.sendWhenDurable(from, { type: 'answer', id, result: value, outcome });
       },
-      put(_state, { id, key, value }, from, node) {
+      put({ newKeys }, { id, key, value }, from, node) {
+        newKeys[key] = true;
         node.disk.cell(key).write(value);
         node.sendWhenDurable(from, { type: 'answer', id });
       },

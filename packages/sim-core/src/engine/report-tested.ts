@@ -1,7 +1,7 @@
 /** Collects what a finished run has tested. */
 import type { ProcessStatus } from '../contract/node-kind.ts';
 import type { OperationRecord } from '../history/history.ts';
-import { increase, type Counts, type NodeActivity, type Tested } from '../properties/tested.ts';
+import { addCounts, ANY_TIME, increase, type Counts, type NodeActivity, type Tested } from '../properties/tested.ts';
 import type { Micros } from '../values/time.ts';
 import type { SimNode } from './node/sim-node.ts';
 import type { World } from './world.ts';
@@ -24,12 +24,40 @@ export function testedBy(world: World, isCutShort: boolean): Tested {
     events: eventCount - tally.engineEvents,
     checks: Object.fromEntries(checks),
     skipped: Object.fromEntries(skipped.map((name) => [name, 1])),
+    ...(world.historyUse && world.results.findings.violations.length === 0 && { readBacks: countReadBacks(world) }),
     ...tally.added,
   };
 }
 
+/** Reports whether clients read any acknowledged data, and whether they did so across each server's last restart. */
+function countReadBacks({ nodes, history, historyUse }: World): NonNullable<Tested['readBacks']> {
+  const succeeded = history.operations.filter(({ outcome }) => outcome === 'ok');
+  const values = succeeded.map((record) => historyUse!.valuesOf(record));
+  const ackMicros = new Map<string, Micros>();
+  for (const [at, { written }] of values.entries())
+    for (const value of written) if (!ackMicros.has(value)) ackMicros.set(value, succeeded[at]!.returnedAtMicros);
+  if (ackMicros.size === 0) return {};
+  const earliest = (texts: Iterable<string>): Micros =>
+    Array.from(texts).reduce((least, text) => Math.min(least, ackMicros.get(text) ?? Infinity), Infinity);
+  const writtenMicros = values.map(({ read }) => earliest(read));
+  const firstAckMicros = earliest(ackMicros.keys());
+  const clients = new Set(history.operations.map(({ client }) => client));
+  const counts = [{ [ANY_TIME]: tallyOf(writtenMicros.some(Number.isFinite)) }] as Record<string, Counts>[];
+  for (const { id, program, bootCount, bootMicros } of nodes) {
+    if (bootCount < 2 || clients.has(id) || bootMicros <= firstAckMicros) continue;
+    const isLater = ({ invokedAtMicros }: OperationRecord): boolean => invokedAtMicros > bootMicros;
+    const isReadBack = succeeded.some((record, at) => isLater(record) && writtenMicros[at]! < bootMicros);
+    if (succeeded.some(isLater)) counts.push({ [program.kind]: tallyOf(isReadBack) });
+  }
+  return counts.reduce(addCounts);
+}
+
+function tallyOf(isReadBack: boolean): Counts {
+  return isReadBack ? { read: 1 } : { unread: 1 };
+}
+
 function activityByGroup(world: World): Tested['nodes'] {
-  const { nodes, history, kindOfOperation } = world;
+  const { nodes, history, historyUse } = world;
   const { tally } = world.results;
   const recorded = nodes.map((): OperationRecord[] => []);
   for (const record of history.operations) recorded[record.client]!.push(record);
@@ -38,7 +66,7 @@ function activityByGroup(world: World): Tested['nodes'] {
     const group = groups.get(program.kind) ?? {};
     groups.set(program.kind, group);
     // A server is a node that records no operations.
-    const isRestartChecked = kindOfOperation !== undefined && bootCount > 1 && recorded[id]!.length === 0;
+    const isRestartChecked = historyUse !== undefined && bootCount > 1 && recorded[id]!.length === 0;
     group[name] = {
       boots: bootCount,
       operations: countOperations(world, recorded[id]!),
@@ -51,10 +79,10 @@ function activityByGroup(world: World): Tested['nodes'] {
 }
 
 /** Counts operations by kind and outcome. */
-function countOperations({ kindOfOperation }: World, records: readonly OperationRecord[]): Record<string, Counts> {
+function countOperations({ historyUse }: World, records: readonly OperationRecord[]): Record<string, Counts> {
   const kinds = new Map<string, Record<string, number>>();
   for (const { operation, outcome } of records) {
-    const kind = String(kindOfOperation?.(operation) ?? operation?.f ?? 'operation');
+    const kind = String(historyUse?.kindOf(operation) ?? operation?.f ?? 'operation');
     const outcomes = kinds.get(kind);
     if (outcomes === undefined) kinds.set(kind, { [outcome]: 1 });
     else outcomes[outcome] = (outcomes[outcome] ?? 0) + 1;

@@ -1,4 +1,5 @@
 /** The specification of a world: its nodes, network, disks and properties. `Scenario.build` returns one. */
+import type { HistoryUse } from '../history/history.ts';
 import type { DiskOptions } from '../disk/sim-disk.ts';
 import type { NodeId } from '../values/ids.ts';
 import type { LivenessDemand } from '../properties/liveness.ts';
@@ -81,8 +82,8 @@ export interface WorldSpec {
   readonly budget?: FaultBudget;
   readonly observer?: ObserverFactory;
   readonly harms?: Harms;
-  /** Returns the kind that a recorded operation is counted as. Default: its `f`. */
-  readonly kindOfOperation?: ((operation: any) => string) | undefined;
+  /** Set if a check verifies the history against a model. */
+  readonly historyUse?: HistoryUse | undefined;
   /** A cache key for each check. It is undefined if the check runs user code, which makes the run uncacheable. */
   readonly checkKeys?: readonly (string | undefined)[];
   /** If set, the run ignores violations that users wouldn't notice. Assertions on the `clients` nodes still count. */

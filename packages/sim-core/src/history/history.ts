@@ -37,6 +37,14 @@ export interface History {
   forgetEnded(): void;
 }
 
+/** How a history check sees operations. A campaign uses this to tell whether the check had anything to go on. */
+export interface HistoryUse {
+  /** Returns the kind that an operation is counted as. */
+  kindOf(operation: any): string;
+  /** Returns the values that a successful operation wrote, and those that its result shows. Equal data is equal text. */
+  valuesOf(record: OperationRecord): { readonly written: readonly string[]; readonly read: readonly string[] };
+}
+
 export class SimHistory implements History {
   operations: OperationRecord[] = [];
   ended: OperationRecord[] = [];

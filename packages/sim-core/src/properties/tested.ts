@@ -5,6 +5,9 @@ import type { NodeId } from '../values/ids.ts';
 
 export type Counts = Readonly<Record<string, number>>;
 
+/** The key in `Tested.readBacks` that isn't about a restart. No group can have this name. */
+export const ANY_TIME = '*';
+
 /** Counts of what one or more runs tested. */
 export interface Tested extends AddedCounts {
   /** Each node's activity, keyed by group and then by node name. */
@@ -15,6 +18,11 @@ export interface Tested extends AddedCounts {
   readonly checks: Counts;
   /** For each check, the number of runs that were cut short before it could run. */
   readonly skipped: Counts;
+  /**
+   * How often acknowledged data was `read` or stayed `unread`, if a check verifies the history. It's counted for each
+   * run under `*`, and for each server's last restart under the server's group.
+   */
+  readonly readBacks?: Readonly<Record<string, Counts>>;
   /** Number of test cases that were skipped because the campaign had no time budget set. */
   readonly deferredSeeds?: number;
 }
