@@ -362,8 +362,10 @@ export class FaultController {
   }
 
   #applyToNode(node: SimNode): void {
+    const { servicePercent } = node.work;
     node.restore();
     for (const fault of this.#activeOn(node)) this.#effectOf(fault).applyToNode?.(fault, node, this.#world);
+    if (node.work.servicePercent < servicePercent) node.work.restartJobs();
     this.#world.admission.settle(node);
   }
 

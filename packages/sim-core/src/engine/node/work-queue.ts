@@ -143,6 +143,11 @@ export class WorkQueue {
     return event;
   }
 
+  /** Requeues the events in service, so that a job that began during a slowdown doesn't outlast it. */
+  restartJobs(): void {
+    this.#waiting = this.drain();
+  }
+
   /** Removes all events, in service or queued, and returns them in order of arrival. */
   drain(): ParkedEvent[] {
     const events = [...this.#served.values(), ...this.#waiting];

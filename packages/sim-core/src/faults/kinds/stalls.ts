@@ -30,7 +30,10 @@ export interface SlowNodeFault extends NodesFault {
   readonly kind: 'slow-node';
   /** Extra time per handler. Default: 0. */
   readonly handlerMicros?: Micros;
-  /** Scales the service time of nodes that have a `capacity`. Overlapping factors are multiplied. Default: 100. */
+  /**
+   * Scales the service time of nodes that have a `capacity`. Overlapping factors are multiplied. When the fault ends,
+   * jobs in progress start over at the new speed. Default: 100.
+   */
   readonly percent?: number;
 }
 

@@ -148,11 +148,11 @@ describe('slow-node faults with `percent`', () => {
     const one = worldWith({}, [{ ...slow, at: 500, until: 35_000 }]);
     burst(one, 0, 3);
     one.runUntil(200_000);
-    // Messages in service when the fault ends keep their service time.
+    // The message in service when the fault ends starts over at the normal speed.
     expect(arrivals(one)).toEqual([
       [31_000, '0'],
-      [61_000, '1'],
-      [71_000, '2'],
+      [45_000, '1'],
+      [55_000, '2'],
     ]);
     const two = worldWith({}, [
       { ...slow, at: 0 },
