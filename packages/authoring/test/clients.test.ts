@@ -220,7 +220,7 @@ describe.each([
 describe('a node that records operations for two clients', () => {
   /** Records a write, then two overlapping reads that miss it. */
   function verdictOf(writer?: string, reader?: string): string {
-    const recorder = program<{ ids: number[] }>({
+    const recorder = program<{ ids: number[] }, any>({
       start(node) {
         const { history } = node;
         history.ok(history.invoke({ f: 'put', key: 'x', value: 1, session: writer }), null);
@@ -242,6 +242,6 @@ describe('a node that records operations for two clients', () => {
   });
 
   it('must name the sessions', () => {
-    expect(() => verdictOf()).toThrow('recorder has several operations in progress at once');
+    expect(() => verdictOf()).toThrow('recorder has several operations in progress');
   });
 });

@@ -83,7 +83,7 @@ function requireSessions(view: WorldView): void {
     if (operation?.session !== undefined) continue;
     if (invokedAtMicros < (busyUntil.get(client) ?? 0))
       throw new ContractError(
-        `cannot check each client's order, because ${view.nameOf(client)} has several operations in progress at once: ` +
+        `cannot check each client's order, because ${view.nameOf(client)} has several operations in progress: ` +
           "say whose they are, as in history.invoke({ f: 'get', key, session: client })",
       );
     busyUntil.set(client, outcome === 'open' ? 0 : returnedAtMicros);

@@ -13,7 +13,7 @@ import {
 
 const rule = 'operations/succeed';
 
-/** How many restarts it takes to be sure. After a single one, clients may well overwrite the data before they read it. */
+/** How many restarts it takes to be sure. After just one, clients may overwrite the data before they read it. */
 const ENOUGH_RESTARTS = 10;
 
 /** Sums the outcome counts across all operation kinds. */
