@@ -157,11 +157,11 @@ export function operationsOf(records: readonly OperationRecord[], model: Model, 
 
 function operationOf(record: OperationRecord, { hasNamedArguments }: Model, view?: WorldView): Operation {
   const { id, client, invokedOrder, outcome, result } = record;
-  const { f, session, ...fields } = record.operation;
+  const { f, ...fields } = record.operation;
   const { key, value, expected } = hasNamedArguments === true ? { value: fields } : fields;
   const returnedOrder = outcome === 'ok' ? record.returnedOrder : Infinity;
   const name = view?.nameOf(client) ?? client;
-  const caller = session === undefined ? name : `${name} (session ${session})`;
+  const caller = fields.session === undefined ? name : `${name} (session ${fields.session})`;
   const operation = { id, client: caller, f, key, value, expected, result, invokedOrder, returnedOrder };
   if (view === undefined) return operation;
   const times = [formatMicros(record.invokedAtMicros), formatMicros(record.returnedAtMicros)] as const;
