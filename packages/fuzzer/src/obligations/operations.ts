@@ -63,7 +63,7 @@ export function operationObligations(tested: Tested, hasClients: boolean): Oblig
 export function readBackObligations({ readBacks = {} }: Tested): Obligation[] {
   return Object.entries(readBacks).map(([group, { read = 0, unread = 0 }]) => {
     const isAboutRestart = group !== ANY_TIME;
-    const isUntested = read === 0 && (!isAboutRestart || unread >= ENOUGH_RESTARTS);
+    const isUntested = read === 0 && unread >= (isAboutRestart ? ENOUGH_RESTARTS : 1);
     const data = isAboutRestart ? `data from before a restart of ${group}` : 'data that a client had written';
     const missing = `No operation returned ${data}, so the history check couldn't notice its loss. Read the data back.`;
     return { rule, subject: 'read-back', missing: isUntested ? missing : undefined };

@@ -1,6 +1,6 @@
 /** Collects what a finished run has tested. */
 import type { ProcessStatus } from '../contract/node-kind.ts';
-import type { OperationRecord } from '../history/history.ts';
+import type { HistoryUse, OperationRecord } from '../history/history.ts';
 import { addCounts, ANY_TIME, increase, type Counts, type NodeActivity, type Tested } from '../properties/tested.ts';
 import type { Micros } from '../values/time.ts';
 import type { SimNode } from './node/sim-node.ts';
@@ -11,8 +11,9 @@ const OBSERVER = 'all properties of the observer';
 
 /** Summarizes what a run tested. `isCutShort` is true if the run was told to end early. */
 export function testedBy(world: World, isCutShort: boolean): Tested {
-  const { observer, liveness, eventCount } = world;
+  const { observer, liveness, eventCount, historyUse } = world;
   const { tally } = world.results;
+  const hasPassed = world.results.findings.violations.length === 0;
   const checks = new Map(tally.checks);
   const observed = observer === null ? {} : (observer.countChecks?.() ?? { [OBSERVER]: eventCount });
   for (const [name, count] of Object.entries(observed))
@@ -24,36 +25,39 @@ export function testedBy(world: World, isCutShort: boolean): Tested {
     events: eventCount - tally.engineEvents,
     checks: Object.fromEntries(checks),
     skipped: Object.fromEntries(skipped.map((name) => [name, 1])),
-    ...(world.historyUse && world.results.findings.violations.length === 0 && { readBacks: countReadBacks(world) }),
+    ...(historyUse && hasPassed && { readBacks: countReadBacks(world, historyUse) }),
     ...tally.added,
   };
 }
 
 /** Reports whether clients read any acknowledged data, and whether they did so across each server's last restart. */
-function countReadBacks({ nodes, history, historyUse }: World): NonNullable<Tested['readBacks']> {
+function countReadBacks({ nodes, history }: World, use: HistoryUse): NonNullable<Tested['readBacks']> {
   const succeeded = history.operations.filter(({ outcome }) => outcome === 'ok');
-  const values = succeeded.map((record) => historyUse!.valuesOf(record));
-  const ackMicros = new Map<string, Micros>();
-  for (const [at, { written }] of values.entries())
-    for (const value of written) if (!ackMicros.has(value)) ackMicros.set(value, succeeded[at]!.returnedAtMicros);
-  if (ackMicros.size === 0) return {};
-  const earliest = (texts: Iterable<string>): Micros =>
-    Array.from(texts).reduce((least, text) => Math.min(least, ackMicros.get(text) ?? Infinity), Infinity);
-  const writtenMicros = values.map(({ read }) => earliest(read));
-  const firstAckMicros = earliest(ackMicros.keys());
-  const clients = new Set(history.operations.map(({ client }) => client));
-  const counts = [{ [ANY_TIME]: tallyOf(writtenMicros.some(Number.isFinite)) }] as Record<string, Counts>[];
+  const counts: Record<string, Counts>[] = [{ [ANY_TIME]: countReadBack(use, succeeded.toReversed(), succeeded) }];
   for (const { id, program, bootCount, bootMicros } of nodes) {
-    if (bootCount < 2 || clients.has(id) || bootMicros <= firstAckMicros) continue;
-    const isLater = ({ invokedAtMicros }: OperationRecord): boolean => invokedAtMicros > bootMicros;
-    const isReadBack = succeeded.some((record, at) => isLater(record) && writtenMicros[at]! < bootMicros);
-    if (succeeded.some(isLater)) counts.push({ [program.kind]: tallyOf(isReadBack) });
+    if (bootCount < 2 || history.operations.some(({ client }) => client === id)) continue;
+    const earlier = succeeded.filter(({ returnedAtMicros }) => returnedAtMicros < bootMicros);
+    const later = succeeded.filter(({ invokedAtMicros }) => invokedAtMicros > bootMicros);
+    if (later.length > 0) counts.push({ [program.kind]: countReadBack(use, earlier, later) });
   }
   return counts.reduce(addCounts);
 }
 
-function tallyOf(isReadBack: boolean): Counts {
-  return isReadBack ? { read: 1 } : { unread: 1 };
+/** Counts whether one of `readers` returned what one of `writers` wrote. Counts nothing if nothing was written. */
+function countReadBack(
+  use: HistoryUse,
+  writers: readonly OperationRecord[],
+  readers: readonly OperationRecord[],
+): Counts {
+  let written = new Set<string>();
+  // The last few writers and the first few readers usually settle it, which saves going through a long history.
+  for (const limit of [20, Infinity]) {
+    written = new Set(writers.slice(-limit).flatMap((record) => use.valuesOf(record).written));
+    const returnsOne = (record: OperationRecord): boolean =>
+      use.valuesOf(record).read.some((value) => written.has(value));
+    if (readers.slice(0, limit).some(returnsOne)) return { read: 1 };
+  }
+  return written.size === 0 ? {} : { unread: 1 };
 }
 
 function activityByGroup(world: World): Tested['nodes'] {
