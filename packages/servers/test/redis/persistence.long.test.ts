@@ -20,5 +20,7 @@ it('only loses writes in a crash if Redis does not sync them', async (context) =
     checks: [uniqueResults()],
   });
   expect((await run(counter)).violations).toEqual([]);
-  expect((await run(counter, '1', 'syncs each second')).violations[0]?.seen).toMatch(/^client got \d+ twice$/);
+  expect((await run(counter, '1', 'syncs each second')).violations[0]?.seen).toMatch(
+    /^client got \d+ twice \(op\d+ and op\d+\)$/,
+  );
 });
