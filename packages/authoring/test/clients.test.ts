@@ -228,7 +228,7 @@ describe('a node that records operations for two clients', () => {
         return { ids: [1, 2].map(() => history.invoke({ f: 'get', key: 'x', session: reader })) };
       },
       timers: {
-        end({ ids }, _data, node) {
+        end({ ids }, node) {
           for (const id of ids) node.history.ok(id, null);
         },
       },
