@@ -18,7 +18,7 @@ export function lastOperations(client: number, chunkBytes: number, sharedPath: s
   ];
 }
 
-/** Describes the first of the final operations that didn't succeed, if there is one. */
+/** Describes the first of the final operations that didn't succeed, if there is one. An append only has to end. */
 export function findFailedOperation(
   view: WorldView,
   workloads: readonly Workload[],

@@ -41,7 +41,7 @@ export interface History {
 export interface HistoryUse {
   /** Returns the kind that an operation is counted as. */
   kindOf(operation: any): string;
-  /** Returns the values that a successful operation wrote, and those that its result shows, as comparable strings. */
+  /** Returns the values that a successful operation wrote and read. Equal values have equal strings. */
   valuesOf(record: OperationRecord): { readonly written: readonly string[]; readonly read: readonly string[] };
 }
 

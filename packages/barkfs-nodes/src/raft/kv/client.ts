@@ -269,7 +269,7 @@ function isAwaited(state: KeyValueClientState, message: ClientReply | NotLeader 
 }
 
 function onReply(state: KeyValueClientState, reply: ClientReply, from: NodeId, host: ClientHost): void {
-  // A busy cluster may always take longer than an impatient client waits, but it still serves that client.
+  // A reply counts as progress even if the client has given up, because a busy cluster may never reply in time.
   if (state.options.giveUpAfterTries > 0 && reply.sequence < state.sequence)
     state.answeredAtMicros = host.clock.monotonic();
   if (!isAwaited(state, reply)) return;
