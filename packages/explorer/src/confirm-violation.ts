@@ -33,7 +33,6 @@ export function confirmViolation(
   const nodeNames = scenario.build(plan, bug).nodes.map(({ name }) => name);
   const options = {
     plan: new PathSchedule(violation, nodeNames).apply(plan, losesMessages),
-    lastEvents: 60,
     ...(bug !== undefined && { bug }),
     ...(!violation.isStuck && { untilMicros: timeOf(violation.path.length) }),
   };

@@ -5,7 +5,6 @@ import {
   failureFileName,
   failureOf,
   FAULT_DEFINITIONS,
-  LAST_EVENTS_KEPT,
   NODES_FIELD,
   runSeed,
   type Extension,
@@ -27,7 +26,7 @@ let failure: Failure;
 let directory: string;
 
 beforeAll(() => {
-  failure = failureOf(tokenRing, runSeed(tokenRing, '0', { bug: 'D1', lastEvents: LAST_EVENTS_KEPT }))!;
+  failure = failureOf(tokenRing, runSeed(tokenRing, '0', { bug: 'D1' }))!;
 });
 
 beforeEach(() => {
@@ -84,17 +83,16 @@ describe('a failure file', () => {
 
   it('contains its format, version, options and plan', () => {
     const content = JSON.parse(fs.readFileSync(writeFailureFile(directory, failure), 'utf8'));
-    expect(content).toMatchObject({ format: 'barksim-failure', version: 2, scenario: 'test/token-ring', seed: '0' });
+    expect(content).toMatchObject({ format: 'barksim-failure', version: 3, scenario: 'test/token-ring', seed: '0' });
     expect(content.options).toEqual({ untilMicros: 500_000, bug: 'D1', strict: false });
     expect(Object.keys(content.plan)).toEqual(['settings', 'faults']);
-    expect(content.lastEvents.at(-1).kind).toBe('violation');
   });
 
   it('can still be read in the version 1 format', () => {
     const file = path.join(directory, 'old.json');
     fs.writeFileSync(
       file,
-      edited((content) => void (content.version = 1)),
+      edited((content) => void Object.assign(content, { version: 1, lastEvents: [] })),
     );
     expect(readFailureFile(file)).toEqual(failure);
   });
@@ -134,12 +132,6 @@ describe('a failure file', () => {
     expect(() => writeFailureFile(directory, failure)).toThrow();
     expect(fs.readdirSync(directory)).toEqual([failureFileName(failure)]);
   });
-
-  it('stores Map and Set as arrays', () => {
-    const line = { i: 1, atMicros: 0, kind: 'note', data: { votes: new Set(['n1']), next: new Map([['n2', 3]]) } };
-    const read = readFailureFile(writeFailureFile(directory, { ...failure, lastEvents: [line] }));
-    expect(read.lastEvents[0]!.data).toEqual({ votes: ['n1'], next: [['n2', 3]] });
-  });
 });
 
 describe('readFailureFile rejects', () => {
@@ -163,8 +155,8 @@ describe('readFailureFile rejects', () => {
     ['a non-numeric version', '{"format":"barksim-failure","version":"one"}', /version is "one"; expected an integer/],
     [
       'a newer version',
-      '{"format":"barksim-failure","version":3}',
-      /written by a newer barksim: its version is 3; expected at most 2$/,
+      '{"format":"barksim-failure","version":4}',
+      /written by a newer barksim: its version is 4; expected at most 3$/,
     ],
   ];
   it.each(foreign)('%s', (_what, content, expected) => expect(errorFor(content)).toMatch(expected));
@@ -190,7 +182,6 @@ describe('a validation error identifies the field', () => {
     'events',
     'simulatedMicros',
     'fingerprint',
-    'lastEvents',
     'options.untilMicros',
     'options.bug',
     'options.strict',
@@ -237,7 +228,7 @@ describe('a validation error identifies the field', () => {
       (c) => (c.violation.nodes = ['n1', 2]),
       'violation.nodes[1] is 2; expected a string',
     ],
-    ['an object instead of a list', (c) => (c.lastEvents = {}), 'lastEvents is {}; expected a list'],
+    ['an object instead of a list', (c) => (c.nodeNames = {}), 'nodeNames is {}; expected a list'],
     [
       'an unknown field',
       (c) => (c.options.untill = 5),

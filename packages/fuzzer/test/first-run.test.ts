@@ -52,6 +52,22 @@ describe('the run without faults', () => {
     const result = await runCampaign({ scenario, seeds: firstSeeds(3) });
     expect([verdictOf(result), result.gaps.length]).toEqual([verdict, 1]);
   });
+
+  it.each([
+    ['applies a slow rule after the seeds have passed', undefined, ['untested', 3, 1]],
+    ['skips a slow rule if a seed fails', 'wrong', ['violation', 3, 0]],
+  ])('%s', async (_what, problem, expected) => {
+    const checked = withDeadline({ check: () => problem });
+    const slow = [() => [{ rule: 'checks/run', missing: 'It never runs.' } as const]];
+    const obligations = { ofFirstRun: slow, slow, ofCampaign: () => [] };
+    const scenario: Scenario = {
+      ...tokenRing,
+      build: (plan) => (plan.faults.length > 0 ? checked : tokenRing).build(plan),
+      extension: { rules: [], severities: {}, faultKinds: [], planFields: {}, obligations },
+    };
+    const result = await runCampaign({ scenario, seeds: firstSeeds(3) });
+    expect([verdictOf(result), result.seedsRun, result.gaps.length]).toEqual(expected);
+  });
 });
 
 it('a check that never ran counts against the whole campaign, but not against a shard', async () => {

@@ -9,7 +9,7 @@ import { tokenRing } from './support/token-ring.mjs';
 let failure: Failure;
 
 beforeAll(() => {
-  failure = failureOf(tokenRing, runSeed(tokenRing, '0', { bug: 'D1', lastEvents: 20 }))!;
+  failure = failureOf(tokenRing, runSeed(tokenRing, '0', { bug: 'D1' }))!;
 });
 
 const fixed: Scenario = { ...tokenRing, build: (plan) => tokenRing.build(plan) };
@@ -41,7 +41,6 @@ describe('a replay', () => {
     const replay = replayFailure(tokenRing, failure);
     expect(replay).toMatchObject({ outcome: 'reproduced', isSameRun: true, divergence: undefined });
     expect(replay.report.violations).toEqual([failure.violation]);
-    expect(replay.report.lastEvents.at(-1)!.kind).toBe('violation');
   });
 
   it('uses the saved plan, even if the seed would now draw a different one', () => {

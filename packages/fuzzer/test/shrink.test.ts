@@ -2,6 +2,7 @@ import { describe, expect, it, vi } from 'vitest';
 import {
   countFaults,
   failureOf,
+  replayOptions,
   runSeed,
   type Failure,
   type Fault,
@@ -124,14 +125,17 @@ describe('the shrinker', () => {
 
   it('drops unneeded messages, but never ends up with more faults than before', async () => {
     const heard = (view: WorldView): boolean => (view.stateOf(0) as { heard: number }).heard >= 30;
-    const shrinkWith = async (faults: readonly Fault[]): Promise<Failure> => {
+    const shrinkWith = async (faults: readonly Fault[]) => {
       const scenario = scenarioOf({ settings: { size: 4 }, faults }, { 'heard-thirty': heard });
-      return (await shrinkFailure(scenario, find(scenario), LIMIT))!;
+      const small = (await shrinkFailure(scenario, find(scenario), LIMIT))!;
+      const receivers = new Set<string | undefined>();
+      runSeed(scenario, small.seed, {
+        ...replayOptions(small),
+        trace: ({ kind, node }) => void (kind === 'message' && receivers.add(node)),
+      });
+      return { ...small, receivers };
     };
-    const { lastEvents } = await shrinkWith([1, 2, 3].map((node) => crash(node, 100, 200)));
-    expect(new Set(lastEvents.filter(({ kind }) => kind === 'message').map(({ node }) => node))).toEqual(
-      new Set(['n1']),
-    );
+    expect((await shrinkWith([1, 2, 3].map((node) => crash(node, 100, 200)))).receivers).toEqual(new Set(['n1']));
     expect(countFaults((await shrinkWith([crash(1, 100, 200)])).plan)).toBe(1);
   });
 

@@ -46,7 +46,6 @@ export * from './properties/rules.ts';
 export type * from './properties/obligation.ts';
 export {
   activityOfGroups,
-  ANY_TIME,
   isEmptyRun,
   addCounts,
   CountSum,
@@ -59,8 +58,9 @@ export {
   type NodeActivity,
   type Tested,
 } from './properties/tested.ts';
-export type { History, HistoryUse, OperationRecord } from './history/history.ts';
+export type { DataAccess, History, HistoryUse, OperationRecord } from './history/history.ts';
 export type { LivenessCore, LivenessDemand } from './properties/liveness.ts';
+export { findStarvation } from './failure/find-starvation.ts';
 export type { NodeCycle, Starvation, UndeliveredMessages } from './starvation/starvation.ts';
 
 // Faults

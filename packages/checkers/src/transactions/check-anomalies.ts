@@ -68,10 +68,17 @@ export function checkReadWriteRegister(
   return found.verdict === 'ok' ? searchModel(transactions, found, options) : found;
 }
 
+/** Like `checkListAppend`, but only finds enough anomalies to decide whether `level` holds. */
+export function decideListAppend(transactions: readonly Transaction[], level: TransactionLevel): AnomalyReport {
+  // The strictest level forbids every cycle, so its kind doesn't matter.
+  return findAnomalies(transactions, inferListVersions, { model: level }, level === 'strict-serializable');
+}
+
 function findAnomalies(
   transactions: readonly Transaction[],
   infer: (transactions: readonly Transaction[], inference: Inference) => void,
   { model = 'strict-serializable' }: AnomalyOptions<ConsistencyModel | TransactionLevel>,
+  isQuick = false,
 ): AnomalyReport {
   const anomalies: Anomaly[] = [];
   const notes: string[] = [];
@@ -85,7 +92,7 @@ function findAnomalies(
   infer(transactions, { report, notes, graph });
   graph.addSessionOrder();
   graph.addRealTimeOrder();
-  anomalies.push(...graph.findCycles());
+  anomalies.push(...graph.findCycles(isQuick));
   const forbidden = anomalies.filter(({ name }) => forbids(model, name));
   const allowed = anomalies.filter(({ name }) => !forbids(model, name));
   return {

@@ -5,7 +5,7 @@ import { describeOperation, describeValue } from '../history/describe-operation.
 import { malformedOperation } from '../history/malformed-history.ts';
 import { byInvocation, byReturn, isPending, type Operation } from '../history/operation.ts';
 import type { Specification, ValueFlow } from '../models/specification.ts';
-import { checkListAppend } from './check-anomalies.ts';
+import { decideListAppend } from './check-anomalies.ts';
 import { forbids, type TransactionLevel } from './consistency-models.ts';
 import type { Transaction } from './transaction.ts';
 
@@ -62,7 +62,7 @@ export function checkTransactions(
     ...operations.toSorted(byInvocation).map((each) => transactionOf(each, isPending(each) ? 'unknown' : 'committed')),
     ...refused.map((each) => transactionOf(each, 'aborted')),
   ];
-  const { reason, anomalies } = checkListAppend(transactions);
+  const { reason, anomalies } = decideListAppend(transactions, level);
   if (reason !== undefined) return { verdict: 'unknown', reason };
   const [anomaly] = anomalies
     .filter(({ name }) => forbids(level, name))

@@ -71,6 +71,7 @@ export class DependencyGraph {
   readonly #outgoing: Dependency[][];
   #kinds = 0;
   #visits = 0;
+  #maxVisits = 0;
 
   constructor(transactions: readonly Transaction[]) {
     this.#transactions = transactions;
@@ -124,8 +125,12 @@ export class DependencyGraph {
     }
   }
 
-  /** Returns one short cycle per kind of anomaly, preferring cycles without session or real-time edges. */
-  findCycles(): Anomaly[] {
+  /**
+   * Returns one short cycle per kind of anomaly, preferring cycles without session or real-time edges. With `isQuick`,
+   * a large graph may yield fewer kinds, but still some cycle if it has any.
+   */
+  findCycles(isQuick: boolean): Anomaly[] {
+    this.#maxVisits = MAX_VISITS[isQuick ? 'quick' : 'thorough'];
     if (this.#components(ALL_KINDS) === undefined) return [];
     const found = SHAPES.flatMap(({ name, first, rest, manner }) => {
       for (const [suffix, orders] of ORDERS) {
@@ -178,7 +183,7 @@ export class DependencyGraph {
     this.#visits = 0;
     for (const edges of this.#outgoing) {
       for (const edge of edges) {
-        if (this.#visits > MAX_VISITS) return best;
+        if (this.#visits > this.#maxVisits) return best;
         if ((edge.kind & first) === 0 || component[edge.from] !== component[edge.to]) continue;
         const path = this.#pathBack(edge, rest, manner, component);
         if (path === undefined) continue;
@@ -275,7 +280,7 @@ type Manner = 'any' | 'apart' | 'adjacent';
 
 const MAX_CYCLES_TRIED = 2000;
 /** Maximum number of edges to visit per kind of anomaly. */
-const MAX_VISITS = 20_000_000;
+const MAX_VISITS = { thorough: 20_000_000, quick: 50_000 };
 
 interface Path {
   readonly last: Dependency;

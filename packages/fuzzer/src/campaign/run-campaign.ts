@@ -1,10 +1,11 @@
 /**
- * Runs a scenario with many seeds, with tracing off. A failing seed is rerun to record its last events, and a sample of
+ * Runs a scenario with many seeds, with tracing off. Each finding's first seed is rerun, and a sample of
  * seeds runs twice in strict mode. Both detect nondeterminism, and `verify` adds more thorough checks.
  *
  * A fault-free run (the `no-faults` seed) comes first, and counts toward the totals only if it ends the campaign. That
  * happens if it stops at a violation or shows that the scenario tests nothing. The numbered seeds come next. Named
- * seeds, which stand for fixed test cases, run before and after them (see `NamedGroup`).
+ * seeds, which stand for fixed test cases, run before and after them (see `NamedGroup`). Last come the slow variations
+ * of the fault-free run, which only matter if nothing has failed.
  *
  * Batches are accumulated in seed order, so the result doesn't depend on the number or speed of the workers. A time
  * budget or an interruption only affects which seeds run.
@@ -16,6 +17,7 @@ import {
   NOTHING_TESTED,
   type Gap,
   type NamedGroup,
+  type RunReport,
   type Scenario,
 } from '@barksim/sim-core';
 import { findDivergence } from '../divergence/find-divergence.ts';
@@ -138,6 +140,7 @@ class Campaign {
   readonly #examined = new Map<string, number>();
   /** The campaign's first run, kept until a batch has repeated it for comparison. */
   #coldRun: ColdRun | undefined;
+  #firstReport: RunReport | undefined;
   /** Pending named seeds (fixed test cases), keyed by when they run relative to the numbered seeds. */
   readonly #namedGroups: Record<NamedGroup['turn'], NamedGroup['seeds'][]> = { before: [], after: [], deferred: [] };
   /** Number of named seeds (fixed test cases) that run after the numbered ones. */
@@ -167,6 +170,8 @@ class Campaign {
       const haveFinished = await runLanes(this.#runner, runLane, this.#options.signal);
       if (!haveFinished) this.#endedBy ??= 'interrupted';
       await callFromEventLoop(() => this.#addRemaining());
+      const hasExamined = await runLanes({ concurrency: 1 }, () => this.#finishExamining(), this.#options.signal);
+      if (!hasExamined) this.#endedBy = 'interrupted';
     } finally {
       this.#isOver = true;
       await this.#ownPool?.close();
@@ -214,6 +219,7 @@ class Campaign {
     const batch = await this.#runBatch([NO_FAULTS]);
     if (batch === undefined) return;
     this.#coldRun = batch.coldRun;
+    this.#firstReport = batch.firstReport;
     const { failing, remarks, gaps, nondeterministic, broken } = batch;
     const mayContinue = failing.every(({ ranToEnd }) => ranToEnd) && !bails(this.#options.bail, batch);
     const isTestable = gaps.every(({ isIsolated }) => isIsolated);
@@ -225,6 +231,13 @@ class Campaign {
     }
     await callFromEventLoop(() => this.#add(batch));
     this.#endedBy = broken === undefined ? 'first-run' : 'broken';
+  }
+
+  async #finishExamining(): Promise<void> {
+    const examines = this.#firstReport;
+    const hasPassed = (this.#endedBy ?? 'time') === 'time' && this.#totals.failures.length === 0;
+    const batch = examines && hasPassed ? await this.#runBatch([NO_FAULTS], { examines }) : undefined;
+    if (batch !== undefined) this.#add(batch);
   }
 
   /** Runs batches one after another. Several of these loops, called lanes, run concurrently. */
@@ -261,7 +274,7 @@ class Campaign {
   /** Runs the given seeds. Returns undefined if the campaign ended while they were running. */
   async #runBatch(
     seeds: readonly string[],
-    more?: Pick<BatchTask, 'throughImmer' | 'listsNamed'>,
+    more?: Pick<BatchTask, 'throughImmer' | 'listsNamed' | 'examines'>,
   ): Promise<BatchResult | undefined> {
     const { scenario, run = {}, bail = false, checksSample = true, codeCoverage = false } = this.#options;
     const { learning } = scenario;
@@ -283,7 +296,8 @@ class Campaign {
       if (result.warmRun !== undefined) this.#coldRun = undefined;
       return result;
     } catch (error) {
-      if (this.#endedBy !== undefined) return undefined;
+      const isStillNeeded = more?.examines !== undefined && !this.#isOver;
+      if (this.#endedBy !== undefined && !isStillNeeded) return undefined;
       if (error instanceof StartError) throw error;
       const reason = error instanceof Error ? error.message : String(error);
       throw new Error(`a worker failed on seeds ${seeds[0]} to ${seeds.at(-1)}: ${reason}`, { cause: error });
@@ -352,15 +366,10 @@ class Campaign {
     const key = JSON.stringify([title, isNamedSeed(seed)]);
     const examined = this.#examined.get(key) ?? 0;
     const limit = this.#options.examinedPerTitle ?? DEFAULT_EXAMINED_PER_TITLE;
-    // After an interruption, save time by rerunning only the first seed of each finding.
-    if (examined >= limit || (examined > 0 && this.#options.signal?.aborted === true)) {
-      this.#report({ ...found, failure: undefined });
-      return;
-    }
+    if (examined >= limit) return this.#report({ ...found, failure: undefined });
     this.#examined.set(key, examined + 1);
+    if (examined > 0) return this.#report({ ...found, failure: failing.failure });
     const { scenario, run = {} } = this.#options;
-    // Reports only show a finding's first seed. For the other seeds, `replay` can record the last events later.
-    if (examined > 0 && hasCostlyRuns(scenario)) return this.#report({ ...found, failure: failing.failure });
     const options = failing.isStrict ? { ...run, strict: true } : run;
     const { failure, divergence } = examineFailure(scenario, seed, options, failing);
     if (divergence !== undefined && !this.#hasMismatch(seed)) this.#totals.nondeterministic.push({ seed, divergence });

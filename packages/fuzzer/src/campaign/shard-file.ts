@@ -72,10 +72,7 @@ export function identifyCampaign(scenario: Scenario, seeds: SeedSequence, option
 const tally = fields({ drawn: count, fired: count, mattered: count });
 
 const counts = recordOf(count);
-const activity = fields(
-  { boots: count, operations: recordOf(counts), requests: recordOf(counts) },
-  { actions: count, operationsAfterRestart: recordOf(counts) },
-);
+const activity = fields({ boots: count, operations: recordOf(counts), requests: recordOf(counts) }, { actions: count });
 const countTree: Schema = byValue((value) => (typeof value === 'object' ? recordOf(countTree) : count));
 const tested = fields(
   { nodes: recordOf(recordOf(activity)), events: count, checks: counts, skipped: counts },

@@ -4,7 +4,6 @@ import {
   ENGINE_VERSION,
   failureOf,
   isRuleOn,
-  LAST_EVENTS_KEPT,
   mayBeSameTitle,
   originOf,
   replayOptions,
@@ -54,8 +53,8 @@ export interface Replay {
 }
 
 /**
- * Replays a saved failure. If it contains recorded server replies, or if its events differ from the saved run's, it
- * runs twice to check that it is deterministic. `tracing` applies to only one of the runs.
+ * Replays a saved failure. If its events differ from the saved run's, it runs twice to check that it is
+ * deterministic. `tracing` applies to only one of the runs.
  */
 export function replayFailure(
   scenario: Scenario,
@@ -72,7 +71,10 @@ export function replayFailure(
 function replayAndCompare(scenario: Scenario, failure: Failure, tracing: RunOptions): Replay {
   const { usable, earlier } = makeUsable(scenario, failure);
   const options = replayOptions(usable);
-  const report = runWithLastEvents(scenario, usable, tracing, earlier);
+  const isTraced = (tracing.trace ?? tracing.peek) !== undefined;
+  // If the run has changed, repeat it to check for nondeterminism.
+  const isKnown = !isTraced && earlier?.fingerprint === failure.fingerprint;
+  const report = isKnown ? earlier : runSeed(scenario, failure.seed, { ...options, ...tracing });
   const found = failureOf(scenario, report);
   const isSameRun = report.fingerprint === failure.fingerprint;
   // If the code or the file has changed, the original seed may no longer fail.
@@ -87,27 +89,6 @@ function replayAndCompare(scenario: Scenario, failure: Failure, tracing: RunOpti
   if (other !== report.fingerprint)
     return { ...replay, outcome: 'nondeterministic', divergence: findDivergence(scenario, failure.seed, options) };
   return { ...replay, outcome: outcomeOf(scenario, usable, report), divergence: undefined };
-}
-
-/**
- * Runs the failure and records the events just before its violation. After a check misses its deadline, the run keeps
- * going to see whether the system recovers. Tracing that long wait would be slow, so we do the full run without tracing
- * (or reuse `earlier`), and then trace a second run that stops at the violation.
- */
-function runWithLastEvents(scenario: Scenario, failure: Failure, tracing: RunOptions, earlier?: RunReport): RunReport {
-  const run = (more: RunOptions): RunReport => runSeed(scenario, failure.seed, { ...replayOptions(failure), ...more });
-  const hasOvertime = failure.simulatedMicros > failure.options.untilMicros;
-  if (!hasOvertime || tracing.trace !== undefined || tracing.peek !== undefined)
-    return run({ ...tracing, lastEvents: LAST_EVENTS_KEPT });
-  // If the run has changed, repeat it so that the caller can check for nondeterminism.
-  const report = earlier?.fingerprint === failure.fingerprint ? earlier : run({});
-  const [violation] = report.violations;
-  if (violation === undefined) return report;
-  const { lastEvents, starvation } = run({
-    shortOvertime: { violation, laterEvents: 0 },
-    lastEvents: LAST_EVENTS_KEPT,
-  });
-  return { ...report, lastEvents, starvation };
 }
 
 /**

@@ -34,18 +34,17 @@ const violation = fields(
   { harm: oneOf(Object.keys(HARMS)), title: text, evidence: count, about: listOf(fact) },
 );
 
-const traceLine = fields(
-  { i: count, atMicros: count, kind: text },
-  { node: text, from: text, to: text, type: text, data: anything, fact },
-);
-
 const focus = fields({ eventIndex: count, node: text }, { handler: text, place: fields({ file: text, line: count }) });
+const abbreviations = listOf(fields({ long: text, short: text }));
+const parts = fields({ text }, { node: text, remarks: listOf(text), importance: anything, abbreviations });
 const story = fields(
   {
-    lines: listOf(fields({ eventIndex: count, atMicros: count, text }, { isMarked: anything })),
+    lines: listOf(
+      fields({ eventIndex: count, atMicros: count, text }, { isMarked: anything, isWhole: anything, parts }),
+    ),
     nodes: listOf(fields({ name: text, text })),
   },
-  { overlap: listOf(text), disk: listOf(text), assumptions: listOf(text), focus, rival: focus },
+  { overlap: listOf(text), disk: listOf(text), assumptions: listOf(text), focus, traceBack: text, rival: focus },
 );
 
 const nodeNumbers = listOf(count);
@@ -113,7 +112,6 @@ export const FAILURE_FILE = fields(
     events: count,
     simulatedMicros: count,
     fingerprint,
-    lastEvents: listOf(traceLine),
   },
   {
     engine: text,
@@ -124,6 +122,7 @@ export const FAILURE_FILE = fields(
     isCheckListed: trueOrFalse,
     recordingsWithCredentials: listOf(text),
     withheldRecordings: listOf(text),
+    lastEvents: anything,
     starvation: anything,
     story,
   },

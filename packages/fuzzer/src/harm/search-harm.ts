@@ -5,7 +5,6 @@
 import {
   callFromEventLoop,
   failureOf,
-  LAST_EVENTS_KEPT,
   NO_EXCEPTION,
   NO_RUNAWAY,
   runSeed,
@@ -98,9 +97,9 @@ export async function searchHarm(
     const [reason] = [...first.inconclusive, ...search.inconclusive];
     if (found === undefined)
       return { runs, failure: undefined, ...(reason && { problem: `A run was inconclusive: ${reason}` }) };
-    const traced = await callFromEventLoop(() => run(found.seed, { plan: found.plan, lastEvents: LAST_EVENTS_KEPT }));
-    const replayed = failureOf(scenario, traced);
-    if (replayed !== undefined && hasHarm(traced) === hasHarm(found))
+    const repeated = await callFromEventLoop(() => run(found.seed, { plan: found.plan }));
+    const replayed = failureOf(scenario, repeated);
+    if (replayed !== undefined && hasHarm(repeated) === hasHarm(found))
       return { runs, failure: { ...replayed, ruleSeed: failure.seed } };
     return { runs, failure: undefined, problem: 'A run failed, but its replay did not. Check it with --verify.' };
   } catch (error) {

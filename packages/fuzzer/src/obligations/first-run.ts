@@ -41,17 +41,45 @@ export function findRunGaps(
 }
 
 /** Lists what a passing fault-free run failed to test. Doesn't list checks skipped because the run ended early. */
-export function findGapsWithoutFaults(scenario: Scenario, report: RunReport, runAgain: RunAgain): Gap[] {
-  // Stop at the first rule with gaps, since later rules would only report its consequences.
-  const rules: readonly RunObligations[] = [
+function findGapsWithoutFaults(scenario: Scenario, report: RunReport, runAgain: RunAgain): Gap[] {
+  return withOutput(findFirstUnmet(scenario, report, runAgain, rulesOf(scenario)), runAgain);
+}
+
+/** Like `findGapsWithoutFaults`, but only applies the slow rules if they may explain another gap. */
+export function findEarlyGaps(scenario: Scenario, report: RunReport, runAgain: RunAgain): Gap[] {
+  const quick = rulesOf(scenario).filter((rule) => !slowRulesOf(scenario).includes(rule));
+  const hasGaps = findFirstUnmet(scenario, report, runAgain, quick).length > 0;
+  return hasGaps ? findGapsWithoutFaults(scenario, report, runAgain) : [];
+}
+
+/** Applies the rules that `findEarlyGaps` has skipped. */
+export function findLateGaps(scenario: Scenario, report: RunReport, runAgain: RunAgain): Gap[] {
+  return withOutput(findFirstUnmet(scenario, report, runAgain, slowRulesOf(scenario)), runAgain);
+}
+
+function rulesOf(scenario: Scenario): RunObligations[] {
+  return [
     ...(scenario.extension?.obligations?.ofFirstRun ?? []),
     ({ tested }) => [anyOperationSucceeds(tested)],
-    () => findEmptyRun(scenario, report),
-    () => fieldsOfStates(scenario, report, runAgain),
+    (report) => findEmptyRun(scenario, report),
+    (report, runAgain) => fieldsOfStates(scenario, report, runAgain),
   ];
+}
+
+function slowRulesOf({ extension }: Scenario): readonly RunObligations[] {
+  return extension?.obligations?.slow ?? [];
+}
+
+/** Stops at the first rule with gaps, since later rules would only report its consequences. */
+function findFirstUnmet(
+  scenario: Scenario,
+  report: RunReport,
+  runAgain: RunAgain,
+  rules: readonly RunObligations[],
+): Obligation[] {
   for (const find of rules) {
-    const gaps = findUnmet(scenario, find(report, runAgain, scenario));
-    if (gaps.length > 0) return withOutput(gaps, runAgain);
+    const unmet = findUnmet(scenario, find(report, runAgain, scenario));
+    if (unmet.length > 0) return unmet;
   }
   return [];
 }
@@ -66,9 +94,10 @@ function findEmptyRun(scenario: Scenario, { tested, untilMicros, plan }: RunRepo
 }
 
 function withOutput(gaps: readonly Obligation[], runAgain: RunAgain): Gap[] {
+  if (gaps.length === 0) return [];
   const printed = new Map<string, string[]>();
-  const trace = ({ kind, type, node = '', data }: TraceLine): void => {
-    if (kind === 'note' && type !== 'detail')
+  const trace = ({ kind, type, node = '', data, fact }: TraceLine): void => {
+    if (kind === 'note' && (type !== 'detail' || fact?.type === 'hint'))
       printed.set(node, [...(printed.get(node) ?? []), String(data)].slice(-OUTPUT_LINES));
   };
   runAgain({ trace });

@@ -2,7 +2,6 @@
 import {
   activityOfGroups,
   addCounts,
-  ANY_TIME,
   describeOutcomes,
   totalActivity,
   type Counts,
@@ -12,9 +11,6 @@ import {
 } from '@barksim/sim-core';
 
 const rule = 'operations/succeed';
-
-/** How many restarts it takes to be sure. After just one, clients may overwrite the data before they read it. */
-const ENOUGH_RESTARTS = 10;
 
 /** Sums the outcome counts across all operation kinds. */
 export function outcomesOfOperations({ operations }: NodeActivity): Counts {
@@ -35,7 +31,7 @@ export function anyOperationSucceeds(tested: Tested): Obligation {
 /**
  * Requires a campaign's clients to start operations, and each kind of operation to return a result at least once. If
  * the history is meant to be checked (`hasClients`), a refusal isn't a result, because history checks ignore it. A
- * kind that was tried after a server's restart must also return a result then, or no check has seen what survived.
+ * kind in `tested.afterRestarts` must also return a result there, or no check has seen what survived the restart.
  */
 export function operationObligations(tested: Tested, hasClients: boolean): Obligation[] {
   const kinds = Object.entries(totalOf(tested).operations);
@@ -43,10 +39,9 @@ export function operationObligations(tested: Tested, hasClients: boolean): Oblig
   const any = anyOperationSucceeds(tested);
   if (any.missing !== undefined) return [any];
   const hasResult = (outcomes: Counts): boolean => 'ok' in outcomes || ('failed' in outcomes && !hasClients);
-  const groups = activityOfGroups(tested);
   return kinds.map(([kind, all]) => {
-    const afterRestarts = groups.flatMap(([group, { operationsAfterRestart }]) => {
-      const outcomes = operationsAfterRestart?.[kind];
+    const afterRestarts = Object.entries(tested.afterRestarts ?? {}).flatMap(([group, { operations }]) => {
+      const outcomes = operations[kind];
       return outcomes === undefined ? [] : [{ when: ` after ${group} restarted`, outcomes }];
     });
     const unmet = [{ when: '', outcomes: all }, ...afterRestarts].find(({ outcomes }) => !hasResult(outcomes));
@@ -60,12 +55,17 @@ export function operationObligations(tested: Tested, hasClients: boolean): Oblig
 }
 
 /** Requires that clients read acknowledged data, also across restarts. Otherwise, a store could lose it unnoticed. */
-export function readBackObligations({ readBacks = {} }: Tested): Obligation[] {
-  return Object.entries(readBacks).map(([group, { read = 0, unread = 0 }]) => {
-    const isAboutRestart = group !== ANY_TIME;
-    const isUntested = read === 0 && unread >= (isAboutRestart ? ENOUGH_RESTARTS : 1);
-    const data = isAboutRestart ? `data from before a restart of ${group}` : 'data that a client had written';
-    const missing = `No operation returned ${data}, so the history check couldn't notice its loss. Read the data back.`;
-    return { rule, subject: 'read-back', missing: isUntested ? missing : undefined };
-  });
+export function readBackObligations({ readBacks = {}, afterRestarts = {} }: Tested): Obligation[] {
+  const any = readBackObligation(readBacks, 'read-back', 'data that a client had written');
+  if (any.missing !== undefined) return [any];
+  return Object.entries(afterRestarts).map(([group, { data }]) =>
+    readBackObligation(data, `read-back/${group}`, `data from before a restart of ${group}`),
+  );
+}
+
+function readBackObligation({ read = 0, unread = 0 }: Counts, subject: string, data: string): Obligation {
+  const missing =
+    `The history check saw no operation return ${data}, so it couldn't notice a loss. ` +
+    "Read the data back without overwriting it first. noLostWrites() only sees each object's last read.";
+  return { rule, subject, missing: read === 0 && unread > 0 ? missing : undefined, pending: `a read of ${data}` };
 }

@@ -33,7 +33,7 @@ const GRACE_MILLIS = 1_000;
  * running one second after `signal` aborts.
  */
 export async function runLanes(
-  runner: BatchRunner,
+  runner: Pick<BatchRunner, 'concurrency'>,
   runLane: (lane: number) => Promise<void>,
   signal: AbortSignal | undefined,
 ): Promise<boolean> {

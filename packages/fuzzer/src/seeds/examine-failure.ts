@@ -1,8 +1,7 @@
-/** Reruns a failing seed to record the events leading up to its violation, and checks that the run is the same. */
+/** Reruns a failing seed to check that the run is the same. */
 import {
   failureOf,
   focusOn,
-  LAST_EVENTS_KEPT,
   runSeed,
   type Failure,
   type ReportedViolation,
@@ -22,7 +21,6 @@ const MAX_REPEATED_OVERTIME = 10_000;
 
 /** The plain data that `examineFailure` needs from the first run. `plan` is omitted if it follows from the seed. */
 export interface FirstRun extends Pick<RunOptions, 'focus' | 'plan'> {
-  /** The failure, without the trace of the events leading up to the violation. The rerun records those. */
   readonly failure: Failure;
   /** The run's fingerprint as of the violation. If set, the rerun stops there and is compared with this value. */
   readonly fingerprintAtViolation?: string | undefined;
@@ -52,7 +50,7 @@ export interface Examination {
   readonly divergence: Divergence | undefined;
 }
 
-/** Reruns a failing seed to record the events before its violation, and checks that it fails in the same way. */
+/** Reruns a failing seed and checks that it fails in the same way. */
 export function examineFailure(scenario: Scenario, seed: string, options: RunOptions, first: FirstRun): Examination {
   const { failure, focus, plan } = first;
   const isLong = first.fingerprintAtViolation !== undefined;
@@ -62,10 +60,8 @@ export function examineFailure(scenario: Scenario, seed: string, options: RunOpt
     ...short,
     ...(plan && { plan }),
     ...(focus !== undefined && { focus }),
-    lastEvents: LAST_EVENTS_KEPT,
   });
-  if (isLong && report.events < failure.events && reaches(report, first))
-    return { failure: { ...failure, lastEvents: report.lastEvents }, divergence: undefined };
+  if (isLong && report.events < failure.events && reaches(report, first)) return { failure, divergence: undefined };
   // If the plan doesn't follow from the seed, the failure must not claim that the seed reproduces it.
   const origin = plan !== undefined && failure.failingSeed === undefined ? { ...options, plan } : options;
   return {

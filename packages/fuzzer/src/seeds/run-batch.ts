@@ -19,7 +19,7 @@ import {
 import { deferFreezing, withGuards } from '@barksim/sim-core/internal';
 import { BranchingSearch, branchOptions, RUNS_WITH_SAME_SEED } from '../branching/branching-search.ts';
 import { fieldsAfterFaults, judgeBlindChecks } from '../obligations/extra-runs.ts';
-import { findGapsWithoutFaults } from '../obligations/first-run.ts';
+import { findEarlyGaps, findLateGaps } from '../obligations/first-run.ts';
 import type { SeedOptions } from '../seed-options.ts';
 import { brokenSeed, describeError, type BrokenSeed } from './broken-seed.ts';
 import { coldRunOf, findColdMismatch, type ColdRun } from './cold-run.ts';
@@ -43,6 +43,8 @@ export interface BatchTask {
   readonly seeds: readonly string[];
   /** Lists the named seeds (fixed test cases) instead of running `seeds`. Any error is reported under `seeds[0]`. */
   readonly listsNamed?: boolean;
+  /** Does the slow extra runs for this `no-faults` report instead of running `seeds`. */
+  readonly examines?: RunReport;
   readonly options: SeedOptions & Pick<RunOptions, 'plan'>;
   /** See `CampaignOptions.bail`. */
   readonly bail: boolean | string;
@@ -96,6 +98,8 @@ interface Findings {
   undecided: UndecidedSeed[];
   /** Seeds whose two strict runs differ. */
   nondeterministic: string[];
+  /** The report of the `no-faults` seed, if it has no gaps so far. Pass it as `examines` to finish examining it. */
+  firstReport?: RunReport;
   /** A summary of the campaign's first run. Set if the batch included the `no-faults` seed. */
   coldRun?: ColdRun;
   /** The result of repeating the campaign's first run, if this batch repeated it. */
@@ -183,11 +187,12 @@ class Batch {
   }
 
   #attempt(seed: string, position: number): void {
-    const { listsNamed = false, options } = this.#task;
+    const { listsNamed = false, examines, options } = this.#task;
     const named = options.plan === undefined ? this.#scenario.extension?.namedSeeds : undefined;
     const run: RunPlan = (scenario, plan) => this.#runInBatch(scenario, seed, { plan }, position);
     try {
       if (listsNamed) return void (this.#findings.namedGroups = named!.list(this.#scenario, run));
+      if (examines !== undefined) return this.#finishExamining({ seed, position }, examines);
       const found = named?.search(this.#scenario, seed, run);
       this.#add({ seed, position, ...(found && { plan: found.plan }) }, found);
     } catch (error) {
@@ -268,16 +273,21 @@ class Batch {
     const scenario = this.#scenario;
     const { options } = this.#task;
     const runAgain = (more: RunOptions): RunReport => this.#run(first, { ...options, ...more });
-    if (!isMismatch) this.#findings.gaps = findGapsWithoutFaults(scenario, report, runAgain);
-    if (!isMismatch && this.#findings.gaps.length === 0) {
-      const { remarks, gaps } = judgeBlindChecks(scenario, report, runAgain);
-      this.#findings.gaps = gaps;
-      for (const remark of remarks) this.#sum.addRemark({ ...remark, seed: report.seed, seeds: 1 });
-    }
+    if (!isMismatch) this.#findings.gaps = findEarlyGaps(scenario, report, runAgain);
+    if (!isMismatch && this.#findings.gaps.length === 0 && scenario.extension) this.#findings.firstReport = report;
     // Build the profile now even if this seed didn't need it, or every worker would have to build its own.
     const campaignContinues = this.#findings.gaps.every(({ isIsolated }) => isIsolated);
     if (campaignContinues && this.#thread.sharesProfile && hasCostlyRuns(scenario))
       this.#thread.limit(first.position, () => withGuards(() => scenario.learning?.learn()));
+  }
+
+  #finishExamining(first: BatchSeed, report: RunReport): void {
+    const runAgain = (more: RunOptions): RunReport => this.#run(first, { ...this.#task.options, ...more });
+    this.#findings.gaps = findLateGaps(this.#scenario, report, runAgain);
+    if (this.#findings.gaps.length > 0) return;
+    const { remarks, gaps } = judgeBlindChecks(this.#scenario, report, runAgain);
+    this.#findings.gaps = gaps;
+    for (const remark of remarks) this.#sum.addRemark({ ...remark, seed: report.seed, seeds: 0 });
   }
 
   /** Looks for misspelled fields in the sampled seeds, because a check may only read a field after a fault. */

@@ -2,7 +2,6 @@
 import {
   allowsOvertime,
   failureOf,
-  LAST_EVENTS_KEPT,
   learnAndDraw,
   NO_EXCEPTION,
   originOf,
@@ -25,7 +24,6 @@ import {
   type TraceLine,
 } from '@barksim/sim-core';
 import { isRefusedChange, withGuards } from '@barksim/sim-core/internal';
-import { examineFailure, firstRunOf } from '../seeds/examine-failure.ts';
 import { runOrTimeOut, runStoppable } from '../seeds/stoppable.ts';
 import type { Candidate, FailingRun } from './failing-run.ts';
 import { chooseStrategy, type Strategy } from './strategies.ts';
@@ -187,13 +185,10 @@ export class CandidateRunner {
     const { eventIndex, atMicros } = violation;
     // A check at the end of the run may have found the violation long after it occurred.
     const untilMicros = Math.min(report.untilMicros, atMicros + 1);
-    const traced = { ...options, untilMicros, lastEvents: LAST_EVENTS_KEPT };
-    const shorter = untilMicros < report.untilMicros ? runSeed(this.#scenario, seed, traced) : undefined;
-    const failure =
-      shorter?.violations[0]?.eventIndex === eventIndex
-        ? failureOf(this.#scenario, shorter)
-        : examineFailure(this.#scenario, seed, options, firstRunOf(this.#scenario, report, options, violation)).failure;
-    return failure && { ...failure, ...originOf(this.#failure) };
+    const shorter =
+      untilMicros < report.untilMicros ? runSeed(this.#scenario, seed, { ...options, untilMicros }) : report;
+    const failure = failureOf(this.#scenario, shorter.violations[0]?.eventIndex === eventIndex ? shorter : report);
+    return { ...failure!, ...originOf(this.#failure) };
   }
 }
 

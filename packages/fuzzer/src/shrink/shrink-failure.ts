@@ -3,8 +3,9 @@
  * simpler settings. Each attempt is a separate run. The result depends only on the scenario, the failure and the
  * budget, unless the search hits its time limit.
  *
- * Even if the budget runs out, the result has no more faults than the original and only a few more interventions
- * (changes to a single message or timer). If no fault started before the original violation, the result is fault-free.
+ * Even if the budget runs out, the result has no more events or faults than the original, and only a few more
+ * interventions (changes to a single message or timer). If no fault started before the original violation, the result
+ * is fault-free.
  */
 import { callFromEventLoop, countFaults, type Failure, type Plan, type Scenario } from '@barksim/sim-core';
 import { SEEDS } from '../seed-options.ts';
@@ -112,6 +113,8 @@ function* shrinkInSteps(
   const maxFaults = countFaults(found.plan);
 
   const isReadable = (run: FailingRun): boolean => interventionsLeft(run, found) >= 0;
+  /** A longer run may be a step toward a smaller one, but it's never the result. */
+  const isShortEnough = (events: number): boolean => events <= found.events;
 
   /** Prepares a candidate for running. Returns undefined if it exceeds the limits or was already rejected. */
   function admit(candidate: Candidate): Candidate | undefined {
@@ -188,7 +191,7 @@ function* shrinkInSteps(
       if (failing !== undefined) endSpeculation();
       results.push(failing);
       smallest = failing ?? smallest;
-      if (isReadable(smallest) && strategy.isBetter(smallest, best)) best = smallest;
+      if (isReadable(smallest) && isShortEnough(smallest.events) && strategy.isBetter(smallest, best)) best = smallest;
       const { runs, events } = runner;
       isInterrupted = (yield { smallestEvents: smallest.events, runs, events, maxEvents }) === true;
       isTimedOut = readOwnTime() + workerMillis >= stopAtMillis;
@@ -222,7 +225,7 @@ function* shrinkInSteps(
     unconfirmed = [];
     for (const result of results) {
       const shrunk = runner.confirm(result.run);
-      if (shrunk === undefined) continue;
+      if (shrunk === undefined || !isShortEnough(shrunk.violation.eventIndex)) continue;
       confirmed = { ...result, failure: shrunk };
       return result === results[0];
     }
@@ -232,8 +235,9 @@ function* shrinkInSteps(
   for (let rounds = 0; rounds < strategy.rounds.length;) {
     yield* runRound(strategy.rounds[rounds]!);
     rounds = isOver ? strategy.rounds.length : rounds + 1;
-    if (isOver) smallest = best;
-    if (smallest !== (unconfirmed.at(-1) ?? confirmed).run) unconfirmed.push({ run: smallest, rounds });
+    if (rounds === strategy.rounds.length && (isOver || !isShortEnough(smallest.events))) smallest = best;
+    const isNew = smallest !== (unconfirmed.at(-1) ?? confirmed).run;
+    if (isNew && isShortEnough(smallest.events)) unconfirmed.push({ run: smallest, rounds });
     // A violation that resembles the confirmed one probably persists too, so put off the slow confirmation.
     if (rounds < strategy.rounds.length && failsAlike(smallest, confirmed.run)) continue;
     if (confirmLatest()) continue;

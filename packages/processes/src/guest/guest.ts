@@ -23,12 +23,14 @@ import {
   type Host,
   type NodeId,
   type PlacedNote,
+  type SourcePlace,
   type RuntimeProbe,
   type Typed,
 } from '@barksim/sim-core';
 import type { Inside } from '../inside.ts';
 import { OwnChanges } from '../isolation/own-changes.ts';
 import { endsSoon, handleFatalError, runTicksAndReactions } from '../node-internals/ticks.ts';
+import { HIDDEN_SETTINGS } from '../paths/visibility.ts';
 import { currentStack, inOneLine, mapFiles, partsOfError, placeInStack, withPlace } from '../source-positions.ts';
 import { TcpStack } from '../tcp/tcp-stack.ts';
 import { UdpStack } from '../udp/udp-stack.ts';
@@ -126,7 +128,16 @@ export class Guest {
   /** Whether this process's or thread's code is on the call stack. */
   isRunning = false;
   /** The uncaught error that killed the process, if any. `thrown` is the original, and `error` adds its location. */
-  uncaught: { readonly error: unknown; readonly thrown: unknown; readonly description: string } | undefined = undefined;
+  uncaught:
+    | {
+        readonly error: unknown;
+        readonly thrown: unknown;
+        readonly description: string;
+        readonly place?: SourcePlace | undefined;
+      }
+    | undefined = undefined;
+  /** Advice about a private settings file that the process has looked for. */
+  settingsHint: string | undefined = undefined;
   /** The rejected promise, if `uncaught` came from an unhandled rejection. */
   rejected: Promise<unknown> | undefined = undefined;
   /** Whether the program file is still being evaluated, for example because of a top-level await. */
@@ -297,7 +308,7 @@ export class Guest {
     const isDetail = this.mainThread !== this || this.options.child?.stdio[2] !== undefined;
     this.noteAt(() => ({ text, place: parts?.place, problem: description }), isDetail);
     if (!isDetail && !this.isDead) this.listener.onUncaughtPrinted?.(description);
-    this.uncaught ??= { error: placed, thrown: error, description };
+    this.uncaught ??= { error: placed, thrown: error, description, place: parts?.place };
     // As in Node.js, `exit` listeners are skipped if the `uncaughtException` listener itself threw.
     if (code === FAILED_HANDLER) this.#isExiting = true;
     this.end(code);
@@ -440,9 +451,22 @@ export class Guest {
   }
 
   #reportHidden(file: string, remedy: string): void {
+    if (HIDDEN_SETTINGS.test(file)) return this.#noteHiddenSettings(file);
     const hint = `${file} (not in git: if the program needs it, ${remedy})`;
     const describe = (): string => inOneLine(`barksim refused to read ${hint}`);
     if (!this.isDead) this.probe.noteFact(() => ({ type: 'hidden-file' }), describe);
     this.probe.sometimes(HIDDEN_FILE + hint);
+  }
+
+  /** Most programs look for a file such as `.env` and work without it, so it is only mentioned after a failure. */
+  #noteHiddenSettings(file: string): void {
+    const hint = inOneLine(`barksim hides ${file}, which isn't in git. If it's needed, put test values in \`env\``);
+    this.settingsHint ??= hint;
+    if (!this.isDead)
+      this.probe.noteFact(
+        () => ({ type: 'hint' }),
+        () => hint,
+        true,
+      );
   }
 }

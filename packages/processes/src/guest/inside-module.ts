@@ -1,7 +1,7 @@
 /** The implementation of `barksim/inside` for a simulated process. */
-import { copyData, EXPOSED, readAlways, ScenarioError, type HistoryWriter } from '@barksim/sim-core';
+import { aboutThrow, copyData, EXPOSED, readAlways, ScenarioError, type HistoryWriter } from '@barksim/sim-core';
 import type { Inside } from '../inside.ts';
-import { currentStack, locateCaller } from '../source-positions.ts';
+import { currentStack, locateCaller, placeInStack } from '../source-positions.ts';
 import type { Guest } from './guest.ts';
 
 const locate = (): string | undefined => locateCaller(currentStack());
@@ -31,9 +31,10 @@ export function createInside(guest: Guest): Inside {
     },
     always(condition, name, seen) {
       guest.probe.countAction();
-      guest.use(({ probe }) => {
+      guest.use(() => {
         const wrong = readAlways(condition, name, seen, locate);
-        probe.always(wrong === undefined, name, name, wrong ?? '');
+        const about = wrong === undefined ? undefined : aboutThrow(placeInStack(currentStack()));
+        guest.probe.always(wrong === undefined, name, name, wrong ?? '', about);
       });
     },
     async attempt<Result>(call: () => Result): Promise<Awaited<Result>> {

@@ -251,11 +251,8 @@ describe('a project without git', () => {
     'barksim-failures/a.json': '',
   };
 
-  it('hides local files, and prints one hint about settings files', async () => {
-    expect(await simulate(writeProject(files))).toEqual([
-      'barksim refused to read /app/.env (not in git: if the program needs it, add it to visibleFiles)',
-      'main.cjs,package.json false false',
-    ]);
+  it('hides local files, without a message about settings files', async () => {
+    expect(await simulate(writeProject(files))).toEqual(['main.cjs,package.json false false']);
   });
 
   it('hides links to local files', async () => {

@@ -42,7 +42,7 @@ export function barkfsObservers(settings: BarkfsSettings): Check[] {
           faults,
           quietFromMicros: liveness === undefined ? settings.quietFromMicros : null,
           expectsSuccess: settings.lastOperationsBoundMicros !== undefined,
-          // Messages that the shrinker drops are further faults, which BarkFS may not be able to mask.
+          // Dropped and delayed messages are further faults, which BarkFS may not be able to mask.
           operationBoundMicros: interventions.length === 0 ? settings.operationBoundMicros : undefined,
         }),
       BARKFS_HARMS,

@@ -222,7 +222,7 @@ export class Overtime {
     const world = this.#world;
     const { view, nowMicros, eventCount } = world;
     const { failingSince } = this.state;
-    const { property, expected, about, gracePeriod, asFinding, ...deadline } = this.#deadlines[position]!;
+    const { property, expected, gracePeriod, asFinding, ...deadline } = this.#deadlines[position]!;
     const seen = deadline.applies?.(view) === false ? undefined : deadline.check(view);
     const sinceMicros = gracePeriod!.sinceMicros(view);
     const waitedMicros = nowMicros - (sinceMicros ?? nowMicros);
@@ -237,6 +237,7 @@ export class Overtime {
       failingSince.set(position, { at: world.results.findings.markEvent(), seen });
     // Backdate the violation to the first miss, because the cause precedes it and later events just repeat.
     const { at } = failingSince.get(position)!;
+    const about = deadline.findAbout?.(view) ?? deadline.about;
     const described = asFinding?.describe(view);
     const finding = described && { rule: asFinding!.rule, ...described };
     const report = (text: string): undefined => {

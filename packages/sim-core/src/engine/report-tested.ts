@@ -1,7 +1,14 @@
 /** Collects what a finished run has tested. */
 import type { ProcessStatus } from '../contract/node-kind.ts';
-import type { HistoryUse, OperationRecord } from '../history/history.ts';
-import { addCounts, ANY_TIME, increase, type Counts, type NodeActivity, type Tested } from '../properties/tested.ts';
+import type { DataAccess, HistoryUse, OperationRecord } from '../history/history.ts';
+import {
+  addCounts,
+  increase,
+  type CheckedHistory,
+  type Counts,
+  type NodeActivity,
+  type Tested,
+} from '../properties/tested.ts';
 import type { Micros } from '../values/time.ts';
 import type { SimNode } from './node/sim-node.ts';
 import type { World } from './world.ts';
@@ -25,56 +32,59 @@ export function testedBy(world: World, isCutShort: boolean): Tested {
     events: eventCount - tally.engineEvents,
     checks: Object.fromEntries(checks),
     skipped: Object.fromEntries(skipped.map((name) => [name, 1])),
-    ...(historyUse && hasPassed && { readBacks: countReadBacks(world, historyUse) }),
+    ...(historyUse && hasPassed && countCheckedData(world, historyUse)),
     ...tally.added,
   };
 }
 
-/** Reports whether clients read any acknowledged data, and whether they did so across each server's last restart. */
-function countReadBacks({ nodes, history }: World, use: HistoryUse): NonNullable<Tested['readBacks']> {
-  const succeeded = history.operations.filter(({ outcome }) => outcome === 'ok');
-  const counts: Record<string, Counts>[] = [{ [ANY_TIME]: countReadBack(use, succeeded.toReversed(), succeeded) }];
-  for (const { id, program, bootCount, bootMicros } of nodes) {
-    if (bootCount < 2 || history.operations.some(({ client }) => client === id)) continue;
-    const earlier = succeeded.filter(({ returnedAtMicros }) => returnedAtMicros < bootMicros);
-    const later = succeeded.filter(({ invokedAtMicros }) => invokedAtMicros > bootMicros);
-    if (later.length > 0) counts.push({ [program.kind]: countReadBack(use, earlier, later) });
-  }
-  return counts.reduce(addCounts);
+/** Reports whether clients read any acknowledged data, and what they did after each node's last restart. */
+function countCheckedData(world: World, use: HistoryUse): Pick<Tested, 'readBacks' | 'afterRestarts'> {
+  const accesses = use.listAccesses(world.history.operations);
+  if (!accesses.some(({ record, written }) => record.outcome === 'ok' && written.length > 0)) return {};
+  const restarts = world.nodes.flatMap(({ program, bootCount, bootMicros }) => {
+    const mayHaveLost = bootCount > 1 && !use.clientGroups.includes(program.kind);
+    const checked = mayHaveLost ? countAfter(world, accesses, bootMicros) : undefined;
+    return checked === undefined ? [] : [{ [program.kind]: checked }];
+  });
+  return {
+    readBacks: accesses.some(({ read }) => read.length > 0) ? { read: 1 } : { unread: 1 },
+    afterRestarts: restarts.reduce(addCounts, {}),
+  };
 }
 
-/** Counts whether one of `readers` returned what one of `writers` wrote. Counts nothing if nothing was written. */
-function countReadBack(
-  use: HistoryUse,
-  writers: readonly OperationRecord[],
-  readers: readonly OperationRecord[],
-): Counts {
-  let written = new Set<string>();
-  // The last few writers and the first few readers usually settle it, which saves going through a long history.
-  for (const limit of [20, Infinity]) {
-    written = new Set(writers.slice(-limit).flatMap((record) => use.valuesOf(record).written));
-    const returnsOne = (record: OperationRecord): boolean =>
-      use.valuesOf(record).read.some((value) => written.has(value));
-    if (readers.slice(0, limit).some(returnsOne)) return { read: 1 };
-  }
-  return written.size === 0 ? {} : { unread: 1 };
+/** Returns undefined if no write was acknowledged before the restart, or if no operation followed it. */
+function countAfter(world: World, accesses: readonly DataAccess[], restartMicros: Micros): CheckedHistory | undefined {
+  const isEarlier = ({ outcome, returnedAtMicros }: OperationRecord): boolean =>
+    outcome !== 'open' && returnedAtMicros < restartMicros;
+  const isLater = ({ outcome, invokedAtMicros }: OperationRecord): boolean =>
+    outcome !== 'open' && invokedAtMicros > restartMicros;
+  /** For each item from before the restart, the position in the history at which a client starts to replace it. */
+  const replacedAt = new Map<string, number>();
+  for (const { record, written } of accesses)
+    if (record.outcome === 'ok' && isEarlier(record)) for (const item of written) replacedAt.set(item, Infinity);
+  for (const { record, written, isBlind } of accesses)
+    for (const item of isBlind && !isEarlier(record) ? written : [])
+      if (replacedAt.get(item) === Infinity) replacedAt.set(item, record.invokedOrder);
+  const later = world.history.operations.filter(isLater);
+  if (replacedAt.size === 0 || later.length === 0) return undefined;
+  const isRead = accesses.some(
+    ({ record, read }) => isLater(record) && read.some((item) => record.returnedOrder < (replacedAt.get(item) ?? 0)),
+  );
+  return { operations: countOperations(world, later), data: isRead ? { read: 1 } : { unread: 1 } };
 }
 
 function activityByGroup(world: World): Tested['nodes'] {
-  const { nodes, history, historyUse } = world;
+  const { nodes, history } = world;
   const { tally } = world.results;
   const recorded = nodes.map((): OperationRecord[] => []);
   for (const record of history.operations) recorded[record.client]!.push(record);
   const groups = new Map<string, Record<string, NodeActivity>>();
-  for (const { id, name, program, nodeKind, bootCount, bootMicros, disk } of nodes) {
+  for (const { id, name, program, nodeKind, bootCount, disk } of nodes) {
     const group = groups.get(program.kind) ?? {};
     groups.set(program.kind, group);
-    // A server is a node that records no operations.
-    const isRestartChecked = historyUse !== undefined && bootCount > 1 && recorded[id]!.length === 0;
     group[name] = {
       boots: bootCount,
       operations: countOperations(world, recorded[id]!),
-      ...(isRestartChecked && { operationsAfterRestart: countOperationsAfter(world, bootMicros) }),
       requests: tally.requestsOf(id),
       ...(nodeKind.countsActions === true && { actions: (tally.actions.get(id) ?? 0) + disk.changeCount }),
     };
@@ -92,17 +102,6 @@ function countOperations({ historyUse }: World, records: readonly OperationRecor
     else outcomes[outcome] = (outcomes[outcome] ?? 0) + 1;
   }
   return Object.fromEntries(kinds);
-}
-
-/** Counts the operations after a restart. Returns none if it came so early that there may be no data to survive it. */
-function countOperationsAfter(world: World, restartMicros: Micros): Record<string, Counts> {
-  const ended = world.history.operations.filter(({ outcome }) => outcome !== 'open');
-  const earlier = ended.filter(({ outcome, returnedAtMicros }) => outcome === 'ok' && returnedAtMicros < restartMicros);
-  const later = ended.filter(({ invokedAtMicros }) => invokedAtMicros > restartMicros);
-  const succeededBefore = countOperations(world, earlier);
-  const after = countOperations(world, later);
-  const isEarly = Object.entries(after).some(([kind, { ok }]) => ok !== undefined && !(kind in succeededBefore));
-  return isEarly ? {} : after;
 }
 
 /** Returns the processes that are running, by name. */

@@ -1,6 +1,5 @@
 /** Formats and names failure files. Avoids the file system, because the browser viewer also saves failures. */
 import type { Failure } from './failure.ts';
-import { toPlainJson } from './plain-json.ts';
 
 /** The format name and version at the top of every JSON file that barksim writes. */
 export interface FormatVersion {
@@ -8,8 +7,8 @@ export interface FormatVersion {
   readonly version: number;
 }
 
-/** The failure file format. Version 2 added `plan.interventions` and `foundIn`. */
-export const FAILURE_FORMAT: FormatVersion = { name: 'barksim-failure', version: 2 };
+/** The failure file format. Version 2 added `plan.interventions` and `foundIn`. Version 3 dropped `lastEvents`. */
+export const FAILURE_FORMAT: FormatVersion = { name: 'barksim-failure', version: 3 };
 
 export function formatVersionedFile({ name, version }: FormatVersion, content: object): string {
   return `${JSON.stringify({ format: name, version, ...content }, undefined, 2)}\n`;
@@ -17,7 +16,7 @@ export function formatVersionedFile({ name, version }: FormatVersion, content: o
 
 /** Serializes a failure as the contents of a failure file. */
 export function formatFailure(failure: Failure): string {
-  return formatVersionedFile(FAILURE_FORMAT, { ...failure, lastEvents: failure.lastEvents.map(toPlainJson) });
+  return formatVersionedFile(FAILURE_FORMAT, failure);
 }
 
 /** Builds a file name from the scenario, seed, finding and bug, plus the `onlyHarm` and `strict` options. */

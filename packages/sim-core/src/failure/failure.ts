@@ -1,11 +1,10 @@
-/** A failing run: everything needed to reproduce it, plus its last events and those that explain the violation. */
+/** A failing run: everything needed to reproduce it, plus the events that explain the violation. */
 import type { Starvation } from '../starvation/starvation.ts';
 import { titleOf } from '../properties/findings.ts';
 import type { ReportedViolation } from '../properties/observer.ts';
 import type { RunOptions, RunReport } from '../run/run.ts';
 import type { Plan, Scenario } from '../run/scenario.ts';
 import type { Micros } from '../values/time.ts';
-import type { TraceLine } from '../trace/trace-line.ts';
 import { ENGINE_VERSION } from './engine-version.ts';
 import type { Story } from './story.ts';
 
@@ -59,8 +58,6 @@ export interface Failure {
   readonly simulatedMicros: Micros;
   /** A hash of the run's events, as 16 hexadecimal digits. */
   readonly fingerprint: string;
-  /** The last lines of the trace, up to the violation. */
-  readonly lastEvents: readonly TraceLine[];
   /** The events that explain the violation. Finding them is slow, so a campaign does it for one seed per finding. */
   readonly story?: Story;
   /** Likely reasons why nodes made no progress after the faults: undelivered messages, unfired timers and loops. */
@@ -89,9 +86,6 @@ export interface SeedRun {
   readonly onlyHarm?: boolean;
 }
 
-/** How many of the events leading up to the violation are kept in a failure file. */
-export const LAST_EVENTS_KEPT = 60;
-
 /**
  * Builds a failure from a run's report, or returns undefined if there was no violation. `failingSeed` is set only if
  * you pass the run's `options` and they don't include a plan.
@@ -118,8 +112,6 @@ export function failureOf(scenario: Scenario, report: RunReport, options?: RunOp
     events: report.events,
     simulatedMicros: report.simulatedMicros,
     fingerprint: report.fingerprint,
-    lastEvents: report.lastEvents,
-    ...(report.starvation === undefined ? {} : { starvation: report.starvation }),
   };
 }
 

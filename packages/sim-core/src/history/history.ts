@@ -39,10 +39,22 @@ export interface History {
 
 /** How a history check sees operations. A campaign uses this to tell whether the check had anything to go on. */
 export interface HistoryUse {
+  /** The groups that only make requests, so that their restarts can't lose data. */
+  readonly clientGroups: readonly string[];
   /** Returns the kind that an operation is counted as. */
   kindOf(operation: any): string;
-  /** Returns the values that a successful operation wrote and read. Equal values have equal strings. */
-  valuesOf(record: OperationRecord): { readonly written: readonly string[]; readonly read: readonly string[] };
+  /** Returns the data that each checked operation touches. */
+  listAccesses(records: readonly OperationRecord[]): readonly DataAccess[];
+}
+
+/** The items, such as keys or list elements, that an operation touches. Equal items have equal strings. */
+export interface DataAccess {
+  readonly record: OperationRecord;
+  readonly written: readonly string[];
+  /** The items that can only have given this result because something wrote them. */
+  readonly read: readonly string[];
+  /** Whether the write erases every trace of earlier ones, as a `put` does and an `append` doesn't. */
+  readonly isBlind: boolean;
 }
 
 export class SimHistory implements History {

@@ -161,6 +161,8 @@ export interface Deadline {
   readonly expected: string;
   /** The data that the check reads, such as a query's tables. Failure reports favor events that touch it. */
   readonly about?: readonly TraceFact[] | undefined;
+  /** Replaces `about` if the data depends on how the check fails. Requires `gracePeriod`. */
+  readonly findAbout?: (view: WorldView) => readonly TraceFact[] | undefined;
   /** Whether there is anything to check, such as an operation in the history. Default: true. */
   readonly applies?: (view: WorldView) => boolean;
   /** Describes what is wrong, or returns undefined if the property holds. */

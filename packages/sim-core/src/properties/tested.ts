@@ -5,8 +5,13 @@ import type { NodeId } from '../values/ids.ts';
 
 export type Counts = Readonly<Record<string, number>>;
 
-/** The key in `Tested.readBacks` that isn't about a restart. No group can have this name. */
-export const ANY_TIME = '*';
+/** Counts of the operations that followed a restart, as seen by a history check. */
+export interface CheckedHistory {
+  /** The operations that started and ended after the restart, counted by kind and then by outcome. */
+  readonly operations: Readonly<Record<string, Counts>>;
+  /** How often one of those operations `read` data from before the restart, and how often it stayed `unread`. */
+  readonly data: Counts;
+}
 
 /** Counts of what one or more runs tested. */
 export interface Tested extends AddedCounts {
@@ -18,11 +23,10 @@ export interface Tested extends AddedCounts {
   readonly checks: Counts;
   /** For each check, the number of runs that were cut short before it could run. */
   readonly skipped: Counts;
-  /**
-   * How often acknowledged data was `read` or stayed `unread`, if a check verifies the history. It's counted for each
-   * run under `*`, and for each server's last restart under the server's group.
-   */
-  readonly readBacks?: Readonly<Record<string, Counts>>;
+  /** Number of runs in which clients `read` data that they had written, and of runs in which it stayed `unread`. */
+  readonly readBacks?: Counts;
+  /** The operations after each node's last restart, keyed by group. Omits restarts before the first write. */
+  readonly afterRestarts?: Readonly<Record<string, CheckedHistory>>;
   /** Number of test cases that were skipped because the campaign had no time budget set. */
   readonly deferredSeeds?: number;
 }
@@ -31,8 +35,6 @@ export interface NodeActivity {
   readonly boots: number;
   /** The operations that the node recorded in the history, counted by kind and then by outcome. */
   readonly operations: Readonly<Record<string, Counts>>;
-  /** For a server whose history is checked, all clients' operations that started and ended after its last restart. */
-  readonly operationsAfterRestart?: Readonly<Record<string, Counts>>;
   /** The requests that a process made, counted by target group or host and then by outcome. */
   readonly requests: Readonly<Record<string, Counts>>;
   /** How many times a process exchanged data, changed a file, ran a check or exposed a value. */

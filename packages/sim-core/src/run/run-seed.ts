@@ -12,11 +12,9 @@ import type { World } from '../engine/world.ts';
 import type { Fault } from '../faults/fault.ts';
 import { withGuards, withoutGuards } from '../guards/guards.ts';
 import type { CodeCoverage } from '../guards/realm.ts';
-import { StarvationWatch } from '../starvation/starvation.ts';
 import type { Network } from '../network/network.ts';
 import { nodeKindsOf } from '../contract/node-kind.ts';
 import type { Shortcut } from '../contract/runtime-probe.ts';
-import { titleOf } from '../properties/findings.ts';
 import type { ReportedViolation, Violation } from '../properties/observer.ts';
 import { isRuleOn } from '../properties/rules.ts';
 import { increase } from '../properties/tested.ts';
@@ -24,7 +22,6 @@ import type { RunOptions, RunReport } from './run.ts';
 import { withoutServerRecordings, type Plan, type Scenario } from './scenario.ts';
 import type { Micros } from '../values/time.ts';
 import type { TraceLine } from '../trace/trace-line.ts';
-import { LastEvents } from '../trace/tracer.ts';
 import {
   ContractError,
   CyclicDataError,
@@ -47,14 +44,11 @@ export function runSeed(scenario: Scenario, seed: string, options: RunOptions = 
   const run = (): EndedRun => runWithShortcuts(new WorldSource(scenario, seed, options), options);
   // Drawing, building and running all need guards. Installing them just once saves about 100 events' worth of time.
   const hasSameGuards = options.strict !== true && nodeKindsOf(scenario).every(({ realm }) => realm === undefined);
-  const { source, world, last, watch, thrown, codeCoverage } = hasSameGuards ? withGuards(run) : run();
+  const { source, world, thrown, codeCoverage } = hasSameGuards ? withGuards(run) : run();
   const [violation] = world.results.findings.violations;
   const exception = violation?.title === undefined ? thrown : world.results.findings.errorOf(violation);
   world.results.secrets.maskError(exception);
-  const isStarved = violation !== undefined && violation.property === world.liveness?.property;
-  const starvation = isStarved ? watch?.conclude(world.nodes, world.nowMicros) : undefined;
-  const lines = last === undefined ? [] : linesUpToViolation(world, last, source);
-  const usual = reportRun(source, world, { lastEvents: lines, starvation, exception });
+  const usual = reportRun(source, world, exception);
   const serverRecordings = options.savesServerRecordings === true ? world.serverRecordings.save() : undefined;
   const report = serverRecordings === undefined ? usual : { ...usual, serverRecordings };
   return options.codeCoverage === true ? { ...report, codeCoverage } : report;
@@ -63,8 +57,6 @@ export function runSeed(scenario: Scenario, seed: string, options: RunOptions = 
 interface EndedRun {
   readonly source: WorldSource;
   readonly world: World;
-  readonly last: LastEvents | undefined;
-  readonly watch: StarvationWatch | undefined;
   /** The exception that a handler threw, if any. */
   readonly thrown: unknown;
   readonly codeCoverage: CodeCoverage;
@@ -78,8 +70,8 @@ const ruledOutShortcuts = new Map<string, Set<Shortcut>>();
 
 /** Runs a seed while skipping optional work, such as stack traces, and reruns it if that work is needed after all. */
 function runWithShortcuts(source: WorldSource, options: RunOptions): EndedRun {
-  const { trace, peek, lastEvents = 0, strict = false, handlers = 'direct' } = options;
-  const isWatched = (trace ?? peek) !== undefined || lastEvents > 0 || strict || handlers !== 'direct';
+  const { trace, peek, strict = false, handlers = 'direct' } = options;
+  const isWatched = (trace ?? peek) !== undefined || strict || handlers !== 'direct';
   const { name } = source.scenario;
   const isFirst = !ruledOutShortcuts.has(name);
   if (isFirst) ruledOutShortcuts.set(name, new Set());
@@ -95,16 +87,12 @@ function runWithShortcuts(source: WorldSource, options: RunOptions): EndedRun {
 }
 
 function runToEnd(source: WorldSource, options: RunOptions, shortcuts: RunShortcuts): EndedRun {
-  const { peek, lastEvents = 0 } = options;
-  const last = lastEvents === 0 ? undefined : new LastEvents(lastEvents);
-  const watch = last === undefined || source.plan.liveness === undefined ? undefined : new StarvationWatch();
+  const { peek } = options;
   const batches =
     options.trace === undefined ? undefined : new TraceBatches(options.trace, () => world.results.secrets);
-  const isTraced = (peek ?? last ?? batches) !== undefined;
+  const isTraced = (peek ?? batches) !== undefined;
   const trace = (line: TraceLine): void => {
     peek?.(line, world.results.secrets.mask);
-    last?.add(line);
-    watch?.add(line);
     batches?.add(line);
   };
   const world: World = source.create({ strict: options.strict ?? false, shortcuts, ...(isTraced && { trace }) });
@@ -128,7 +116,7 @@ function runToEnd(source: WorldSource, options: RunOptions, shortcuts: RunShortc
     for (const realm of counting) codeCoverage = { ...codeCoverage, ...realm.endCodeCoverage?.() };
     batches?.flush();
   }
-  return { source, world, last, watch, thrown, codeCoverage };
+  return { source, world, thrown, codeCoverage };
 }
 
 /**
@@ -138,31 +126,6 @@ function runToEnd(source: WorldSource, options: RunOptions, shortcuts: RunShortc
 function runEvents(world: World, untilMicros: Micros, maxEvents: number, checksEnd = true): void {
   while (world.eventCount < maxEvents || (checksEnd && world.overtime.isRunning))
     if (!world.step(untilMicros)) return world.runUntil(untilMicros);
-}
-
-/** Returns the trace leading up to the violation. If the run continued past that event, reruns it up to there. */
-function linesUpToViolation(
-  { eventCount, strict, results: { findings, secrets } }: World,
-  last: LastEvents,
-  source: WorldSource,
-): readonly TraceLine[] {
-  const [violation] = findings.violations;
-  if (violation === undefined || violation.eventIndex === eventCount) return secrets.maskAgain(last.lines());
-  const earlier = new LastEvents(last.eventCount);
-  const world = source.create({ strict, trace: (line) => earlier.add(line) });
-  try {
-    execute(world, () => {
-      world.bootAll();
-      while (world.eventCount < violation.eventIndex && world.step(source.untilMicros)) {
-        // One event per iteration.
-      }
-      if (!world.results.findings.has(titleOf(violation)))
-        world.results.findings.violation(violation.property, violation.expected, violation.seen, violation.nodes);
-    });
-  } finally {
-    world.dispose();
-  }
-  return earlier.lines();
 }
 
 /** Runs `body`, which executes events, without real clocks or timers. Returns a handler's exception, if one threw. */
@@ -319,11 +282,7 @@ function findCredentials({ serverRecordings, nodes, results: { secrets, findings
   return secrets.mask(text) === text ? [] : findings.violations[0]!.nodes.map((id) => nodes[id]!.name);
 }
 
-function reportRun(
-  source: WorldSource,
-  world: World,
-  { lastEvents, starvation, exception }: Pick<RunReport, 'lastEvents' | 'starvation' | 'exception'>,
-): RunReport {
+function reportRun(source: WorldSource, world: World, exception: unknown): RunReport {
   const { faults } = world;
   const { findings } = world.results;
   const { coverage } = world.results.tally;
@@ -362,8 +321,6 @@ function reportRun(
     faultOutcomes: (scenario.declaredFaults?.written ?? []).map((_, position) => faults.outcomeOf(position)),
     affectedCalls: faults.calls.affectedCalls,
     unmatchedInterventions: plan.interventions === undefined ? [] : (world.interventions?.unmatched ?? []),
-    lastEvents,
-    starvation,
     exception,
     ...serverRecordings,
     ...(world.serverRecordings.hasDiverged && { hasLeftRecordings: true }),

@@ -4,7 +4,6 @@ import type { AffectedCall } from '../values/calls.ts';
 import type { ShortOvertime } from '../engine/overtime.ts';
 import type { Fault } from '../faults/fault.ts';
 import type { CodeCoverage } from '../guards/realm.ts';
-import type { Starvation } from '../starvation/starvation.ts';
 import type { ProcessStatus } from '../contract/node-kind.ts';
 import type { Remark } from '../properties/findings.ts';
 import type { BrokenRule } from '../properties/harm.ts';
@@ -55,8 +54,6 @@ export interface RunOptions {
    * should only store the line. Call `mask` after the run to also hide credentials that later events revealed.
    */
   readonly peek?: (line: TraceLine, mask: <T>(value: T) => T) => void;
-  /** How many events to include in the report's trace, counting back from the violation or the end. Default: 0. */
-  readonly lastEvents?: number;
   /** Collects line and error handler coverage for processes, without affecting the run. */
   readonly codeCoverage?: boolean;
   /** Whether to include the real servers' recorded replies in the report even if there is no violation. */
@@ -136,8 +133,4 @@ export interface RunReport {
   readonly affectedCalls: readonly AffectedCall[];
   /** The selectors in `plan.interventions` that matched nothing, for example because a message is no longer sent. */
   readonly unmatchedInterventions: readonly string[];
-  /** The trace lines of the last events, up to the violation if there is one. */
-  readonly lastEvents: readonly TraceLine[];
-  /** Why the fault-free nodes made no progress in the liveness phase. Only set if `lastEvents` was requested. */
-  readonly starvation: Starvation | undefined;
 }

@@ -359,6 +359,8 @@ export interface Obligations {
    * because later problems tend to be consequences.
    */
   readonly ofFirstRun: readonly RunObligations[];
+  /** The `ofFirstRun` rules that need a slow extra run. A campaign saves them for last, and skips them if it fails. */
+  readonly slow?: readonly RunObligations[];
   /**
    * Lists what a run with faults failed to test. The faults may be to blame, so if anything is listed, the verdict is
    * based on the fault-free run instead.

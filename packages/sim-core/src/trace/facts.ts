@@ -38,6 +38,12 @@ export interface PlacedNote {
   readonly problem?: string;
 }
 
+/** The line of user code that threw, or whose assertion failed. Appears in a violation's `about` list. */
+export interface ThrownFact {
+  readonly type: 'thrown';
+  readonly place: SourcePlace;
+}
+
 /** Structured trace data for a program that exited on its own or failed to catch a disk error. */
 export type ProgramEndFact =
   | { readonly type: 'exit'; readonly code: number }
@@ -143,4 +149,9 @@ export type EngineFact =
 /** Appends the source location to a string if it is known, as in `saved (src/shop.ts:12)`. */
 export function textAt(text: string, place: SourcePlace | undefined): string {
   return place === undefined ? text : `${text} (${place.file}:${place.line})`;
+}
+
+/** Returns the `about` list for a violation that user code raised at `place`, or undefined if the place is unknown. */
+export function aboutThrow(place: SourcePlace | undefined): ThrownFact[] | undefined {
+  return place && [{ type: 'thrown', place }];
 }

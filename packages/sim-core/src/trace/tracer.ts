@@ -56,31 +56,3 @@ export function groupByEvent(lines: readonly TraceLine[]): { header: TraceLine; 
   }
   return events;
 }
-
-/** Keeps the trace lines of the last `eventCount` events. */
-export class LastEvents {
-  readonly #lines: TraceLine[] = [];
-  readonly eventCount: number;
-
-  constructor(eventCount: number) {
-    this.eventCount = eventCount;
-  }
-
-  add(line: TraceLine): void {
-    this.#lines.push(line);
-    // Remove old lines in batches, because removing from the front of an array is slow.
-    if (this.#lines.length > 4096 && line.i - (this.#lines[0] as TraceLine).i > 2 * this.eventCount) this.#trim();
-  }
-
-  #trim(): void {
-    const last = this.#lines.at(-1);
-    if (last === undefined) return;
-    const from = this.#lines.findIndex((line) => line.i > last.i - this.eventCount);
-    this.#lines.splice(0, from);
-  }
-
-  lines(): readonly TraceLine[] {
-    this.#trim();
-    return this.#lines;
-  }
-}

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import {
   ContractError,
+  failureOf,
+  findStarvation,
   runSeed,
   type Fault,
   type LivenessDemand,
@@ -204,8 +206,8 @@ describe('a core that makes no progress', () => {
   });
 
   it('is explained by lost messages, timers that never fire and repeated steps', () => {
-    expect(runSeed(scenario, '1', { liveness: true }).starvation).toBeUndefined();
-    const { starvation } = runSeed(scenario, '1', { liveness: true, lastEvents: 5 });
+    const failure = failureOf(scenario, runSeed(scenario, '1', { liveness: true }))!;
+    const starvation = findStarvation(scenario, failure);
     expect(starvation?.undelivered).toEqual([{ from: 'n2', to: 'n3', type: 'Pong', sent: 50, drops: { cut: 50 } }]);
     expect(starvation?.unfired).toEqual([{ node: 'n2', type: 'Alarm', dueInMicros: 58_500_000 }]);
     expect(starvation?.cycles).toEqual([

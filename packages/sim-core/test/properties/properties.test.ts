@@ -280,16 +280,10 @@ describe('an observer', () => {
     }));
     const trace: TraceLine[] = [];
     const report = runSeed(speakingTo({ onMessage }, checking), '1', {
-      lastEvents: 2,
       trace: (line) => trace.push(line),
     });
     expect(report.violations).toMatchObject([{ property: 'test/no-two', eventIndex: 4, atMicros: 2_100 }]);
-    // The whole run is reported, but the last events are those that led to the violation.
     expect(report).toMatchObject({ events: 6, simulatedMicros: 10_000 });
-    expect(report.lastEvents).toEqual([
-      ...trace.filter(({ i }) => i === 3 || i === 4),
-      { ...trace.at(-1), i: 4, atMicros: 2_100 },
-    ]);
     expect(trace.at(-1)).toMatchObject({ i: 6, kind: 'violation' });
   });
 

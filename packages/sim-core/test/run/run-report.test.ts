@@ -38,7 +38,6 @@ describe('a run report', () => {
       verdict: 'pass',
       violations: [],
       strict: false,
-      lastEvents: [],
     });
   });
 
@@ -72,18 +71,8 @@ describe('a run report', () => {
   it('does not depend on the trace', () => {
     const { fingerprint, events } = runSeed(scenario, '1');
     expect(runSeed(scenario, '1', { trace: () => {} }).fingerprint).toBe(fingerprint);
-    expect(runSeed(scenario, '1', { lastEvents: 10 }).fingerprint).toBe(fingerprint);
     expect(runSeed(scenario, '1', { strict: true })).toMatchObject({ events, strict: true });
     expect(runSeed(scenario, '1', { strict: true }).fingerprint).not.toBe(fingerprint);
-  });
-
-  it('contains the trace lines of the last events', () => {
-    const lines = traceOf();
-    const { events } = runSeed(scenario, '1');
-    for (const lastEvents of [1, 10, 3_000, 100_000]) {
-      const expected = lines.filter(({ i }) => i > events - lastEvents);
-      expect(runSeed(scenario, '1', { lastEvents }).lastEvents).toEqual(expected);
-    }
   });
 });
 

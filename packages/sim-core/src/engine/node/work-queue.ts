@@ -143,7 +143,7 @@ export class WorkQueue {
     return event;
   }
 
-  /** Requeues the events in service, so that a job that began during a slowdown doesn't outlast it. */
+  /** Requeues the events in service, so that they start over at the current `servicePercent`. */
   restartJobs(): void {
     this.#waiting = this.drain();
   }
