@@ -240,7 +240,7 @@ function createNode(host: Host, group: string, roster: Roster, timers: object): 
   };
   let shortDelays = 0;
   const microsOf = (delay: Duration, timer: NamedTimer): Micros => {
-    if (typeof delay === 'string') return toMicros(delay, 'the delay passed to node.after()');
+    if (typeof delay === 'string') return parseDelay(delay);
     if (delay >= MILLISECOND || delay === 0) return delay;
     shortDelays += 1;
     if (shortDelays === MANY_SHORT_DELAYS) announceShortDelay(timer);
@@ -289,4 +289,14 @@ function createNode(host: Host, group: string, roster: Roster, timers: object): 
     exit: (code) => host.exit(code),
   };
   return Object.defineProperty(node, 'peers', LAZY_PEERS) as LazyNode & Node;
+}
+
+const MAX_PARSED_DELAYS = 100;
+const parsedDelays = new Map<Duration, Micros>();
+
+/** Remembers its results, because parsing the same few delays took a twentieth of a typical run. */
+function parseDelay(delay: Duration): Micros {
+  const micros = parsedDelays.get(delay) ?? toMicros(delay, 'the delay passed to node.after()');
+  if (parsedDelays.size < MAX_PARSED_DELAYS) parsedDelays.set(delay, micros);
+  return micros;
 }

@@ -38,9 +38,9 @@ it('says when a follower appends after an entry that its leader does not have', 
   ]);
 });
 
-it('adds nothing if the follower agrees with its leader', () => {
+it('only names the message if the follower agrees with its leader', () => {
   expect(narrate(viewOf('follower', [1, 2], 1), viewOf('follower', [1, 2], 2))).toEqual([
-    'n2 commits entry 2 of term 2',
+    'n2 commits entry 2 of term 2, after receiving a heartbeat from n1',
   ]);
 });
 

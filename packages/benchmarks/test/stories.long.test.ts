@@ -4,7 +4,7 @@ import { Timeline } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { temporaryFolder } from '../../../testing/test-kit.ts';
 import { MISTAKES, type StateMachineRun } from '../src/stories/planted-runs.ts';
-import { explainRun, isWrong } from '../src/stories/wrong-events.ts';
+import { explainRun, isWrong, showsFocus } from '../src/stories/wrong-events.ts';
 
 /** A varied selection of known bugs with short runs. */
 const BUGS = ['E1', 'R7', 'M1', 'M14', 'F3', 'X6', 'B19', 'S5', 'L1', 'C4'];
@@ -13,9 +13,8 @@ describe.each(['Raft', 'BarkFS', 'course'])('%s', (group) => {
   const mistakes = MISTAKES[group]!;
   const sample = mistakes.filter(({ name }, index) => (group === 'course' ? index % 10 === 0 : BUGS.includes(name)));
 
-  it.each(sample)('$name has a story that includes its focus event', ({ load }) => {
-    const { lines, focus } = explainRun(load(temporaryFolder('story-')) as StateMachineRun).story!;
-    expect(lines.map(({ eventIndex }) => eventIndex)).toContain(focus?.eventIndex);
+  it.each(sample)('$name has a story that includes its focus event, if any', ({ load }) => {
+    expect(showsFocus(explainRun(load(temporaryFolder('story-')) as StateMachineRun).story!)).toBe(true);
   });
 
   it('events in the correct programs do not count as wrong', () => {
@@ -37,7 +36,7 @@ it.each([
   const isFound = candidates.some(({ name }) => {
     const ended = spawnSync(process.execPath, ['dist/stories/main.js', name], { encoding: 'utf8' });
     expect(ended).toMatchObject({ status: 0 });
-    return /^\S+: \d+ lines, (shows|points at) the mistake\n$/.test(ended.stdout);
+    return /^\S+: \d+ lines, (shows|points at) the mistake/.test(ended.stdout);
   });
   expect(isFound).toBe(true);
 });

@@ -8,7 +8,8 @@ export {
   type ExposedValue,
   type NodeDetails,
 } from './cursor/event-details.ts';
-export { inWords, predicateOf, type EventSentence, type RunMessage } from './model/run-event.ts';
+export { describePosition, inWords, predicateOf, type EventSentence, type RunMessage } from './model/run-event.ts';
+export { abbreviate, byImportance, joinSentences } from './model/short-sentences.ts';
 export type { NetworkSplit } from './model/partitions.ts';
 export { LATER_EVENTS, RunModel } from './model/run-model.ts';
 export type { FieldChange, FieldTable, FieldValue, RunFields } from './model/run-fields.ts';

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import { failureOf, runSeed, type Focus, type Story } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { targetOfFailure, withStory, type DebugTarget } from '../src/index.ts';
+import { targetOfFailure, type DebugTarget } from '../src/index.ts';
 import { runScript } from './support/debug-script.ts';
 import { Editor } from './support/editor.ts';
 import { EmulatedTerminal } from './support/emulated-terminal.ts';
@@ -18,9 +18,8 @@ const line =
     .split('\n')
     .findIndex((text) => text.includes('host.sendWhenDurable')) + 1;
 const focus: Focus = { eventIndex: 33, node: 'n2', place: { file, line } };
-const rival: Focus = { eventIndex: 21, node: 'n1', place: { file, line } };
 
-function withFocus(places: Pick<Story, 'focus' | 'rival'>): DebugTarget {
+function withFocus(places: Pick<Story, 'focus'>): DebugTarget {
   return { ...targetOfFailure(scenario, failure), story: { lines: [], nodes: [], ...places } };
 }
 
@@ -29,15 +28,14 @@ async function firstEventOf(target: DebugTarget): Promise<number> {
   return Number(/^\((\d+)\) quit/m.exec(transcript)![1]);
 }
 
-describe("a failure opens at its story's focus and mentions the other read in a race", () => {
-  const target = withFocus({ focus, rival });
-  const reason = `The bug may be in event 33. To go to the violation at event ${violation}, `;
-  const otherRead = `The other read in this race is event 21 on n1, at ${file}:${line}.`;
+describe("a failure opens at its story's focus", () => {
+  const target = withFocus({ focus });
+  const reason = `The report points at event 33. To go to the violation at event ${violation}, `;
   const source = new RegExp(`^> +${line} +host\\.sendWhenDurable`, 'm');
 
   it('at the prompt', async () => {
     const [greeting, atViolation] = (await runScript(target, ['violation'])).transcript.split('(33) violation\n');
-    expect(greeting).toContain(`${reason}type \`violation\`.\n${otherRead}\n#33 `);
+    expect(greeting).toContain(`${reason}type \`violation\`.\n#33 `);
     expect(greeting).toMatch(source);
     expect(atViolation).not.toMatch(source);
   });
@@ -46,7 +44,7 @@ describe("a failure opens at its story's focus and mentions the other read in a 
     const terminal = new EmulatedTerminal([{ target, description: 'relay' }], 100, 30);
     const first = (await terminal.lines()).join('\n');
     expect(first).toMatch(/^› *#33 /m);
-    expect(first).toContain(`${reason}press v.\n${otherRead}`);
+    expect(first).toContain(`${reason}press v.`);
     expect(first).toMatch(source);
     await terminal.press('v');
     const second = (await terminal.lines()).join('\n');
@@ -59,8 +57,8 @@ describe("a failure opens at its story's focus and mentions the other read in a 
     await editor.request('launch');
     await editor.request('configurationDone');
     expect((await editor.event('stopped')).description).toContain('event 33,');
-    expect((await editor.request('exceptionInfo')).description).toContain(`${reason}click Continue.\n${otherRead}`);
-    expect((await editor.event('output')).output).toContain(otherRead);
+    expect((await editor.request('exceptionInfo')).description).toContain(`${reason}click Continue.`);
+    expect((await editor.event('output')).output).toContain(reason);
     await editor.request('continue');
     expect((await editor.event('stopped')).description).toContain(`event ${violation},`);
     expect((await editor.request('exceptionInfo')).description).not.toContain(reason);
@@ -73,5 +71,5 @@ it('a story without a focus opens at the violation', async () => {
 
 it('rebuilds the story instead of using the one in the failure file', async () => {
   const target = targetOfFailure(scenario, { ...failure, story: { lines: [], nodes: [], focus } });
-  expect(await firstEventOf(target)).toBe(withStory(scenario, failure).story!.focus!.eventIndex);
+  expect(await firstEventOf(target)).toBe(violation);
 });

@@ -1,7 +1,10 @@
-import type { LostWrite } from '@barksim/sim-core';
+import type { LostWrite, StoryLineParts } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
 import { describeLostWrites } from '../src/rendering/lost-writes.ts';
 import { nameRun, type NamedRun } from '../src/report/run-name.ts';
+import { inWords } from '../src/model/run-event.ts';
+import { PLAIN } from '../src/rendering/palette.ts';
+import { formatStory } from '../src/report/story-text.ts';
 
 it.each<[object, string]>([
   [{ type: 'entry', from: null, to: '/app/a' }, 'the creation of a'],
@@ -57,4 +60,39 @@ it.each<[object, string]>([
     options: { bug: null, strict: false },
   };
   expect(nameRun({ ...run, ...changes })).toBe(name);
+});
+
+const BULK = 'word '.repeat(40).trim();
+
+/** Returns the lines that a report prints for one event, without their margins. */
+function linesOf(sentences: readonly StoryLineParts[], showsDetails = false): string[] {
+  const lines = sentences.map((parts) => ({ eventIndex: 1, atMicros: 0, text: inWords(parts), parts }));
+  const [, ...rows] = formatStory({ lines, nodes: [] }, PLAIN, 80, showsDetails);
+  return rows.flatMap((row) => row.split('\n')).map((line) => line.slice('  #1  0.000000s  '.length));
+}
+
+it('abbreviates an event before it cuts anything', () => {
+  const text = `n1 handles put {${BULK}} from n2: count 0 → 1`;
+  const abbreviations = [{ long: ` {${BULK}}`, short: '' }];
+  expect(linesOf([{ text, abbreviations }])).toEqual(['n1 handles put from n2: count 0 → 1']);
+});
+
+it("keeps a long event's source location, result and remarks within two lines", () => {
+  const lines = linesOf([{ text: `shop calls bank: ${BULK} (shop.js:12) -> 500 ${BULK}`, remarks: ['loses "x"'] }]);
+  expect(lines).toHaveLength(2);
+  expect(lines.join(' ')).toMatch(/^shop calls bank: .*… \(shop.js:12\) -> 500 .*… \[loses "x"\]$/);
+});
+
+it("a node's sentences in one event share the two lines, and the main one gets more room", () => {
+  const main = 'commits entry 2 of term 2, held by 2 of 3 voters (n2, n3)';
+  const lines = linesOf([
+    { node: 'n2', text: `n2 records ${BULK}`, importance: 1 },
+    { node: 'n2', text: `n2 ${main}`, importance: 2 },
+  ]);
+  expect(lines).toHaveLength(2);
+  expect(lines.join(' ')).toContain(`…; ${main}`);
+});
+
+it('shows an event in full on request', () => {
+  expect(linesOf([{ text: BULK }], true).join(' ')).toBe(BULK);
 });

@@ -4,7 +4,6 @@ import {
   readLogRecord,
   SeededStreams,
   type Fault,
-  type Focus,
   type ReportedViolation,
   type TraceFact,
 } from '@barksim/sim-core';
@@ -167,28 +166,22 @@ describe('the focus', () => {
     inner(start, read, 'GET /coupons/gift7', 'unused'),
     inner(start, write, 'PUT /coupons/gift7'),
   ];
-  const focusAt = (line: number): Focus => ({ eventIndex: line, node: 'queue', place: { file: 'queue.js', line } });
 
-  it('of a race is its later read, and the story marks both reads', () => {
+  it('is absent in a race, whose story says what each read has missed', () => {
     const facts = [...redeem(1, 10, 30), ...redeem(2, 20, 40)];
-    expect(render('gift7 is used twice', facts)).toMatchObject({ focus: focusAt(20), rival: focusAt(10) });
-    const marked = render('gift7 is used twice', facts).lines.filter(({ isMarked }) => isMarked);
-    expect(marked.map(({ eventIndex }) => eventIndex)).toEqual([10, 20]);
+    expect(render('gift7 is used twice', facts).focus).toBeUndefined();
     expect(storyOf('gift7 is used twice', facts).filter((line) => line.includes('race: '))).toEqual([
       expect.stringMatching(/^#10 .*GET \/coupons.*reads before the write at #40/),
       expect.stringMatching(/^#20 .*GET \/coupons.*reads before the write at #30/),
     ]);
+    expect(storyOf('gift7 is used twice', [...redeem(1, 10, 15), ...redeem(2, 20, 40)]).join()).not.toContain('race: ');
   });
 
-  it('has no rival if one request reads after the other has written', () => {
-    expect(render('gift7 is used twice', [...redeem(1, 10, 15), ...redeem(2, 20, 40)]).rival).toBeUndefined();
-  });
-
-  it('is the failed call rather than a later one', () => {
+  it('is absent if a call merely failed', () => {
     const sent = inner(1, 2, 'PUT /events/job1');
     const failed = { ...sent, call: { ...sent.call, end: { ...at(3), outcome: 'ECONNRESET', isFailed: true } } };
     const facts = [call(1, 'POST /jobs/job1', '', 9), failed, inner(1, 5, 'PUT /jobs/job1')];
-    expect(render('job1 has no event', facts).focus).toEqual(focusAt(2));
+    expect(render('job1 has no event', facts).focus).toBeUndefined();
   });
 
   it('is never on the node that runs the checks', () => {
@@ -320,11 +313,12 @@ it('shows a call that is still waiting', () => {
   );
 });
 
-it('collapses repeated faults in a shrunk run, and only counts unrelated faults in other runs', () => {
-  const faults = [1, 2, 3, 4, 5, 6].map((n) => fault(n, 'pause', n));
+it('collapses faults of similar length in a shrunk run, and only counts unrelated faults in other runs', () => {
+  const faults = [4, 5, 6, 7, 8, 100].map((seconds, at) => fault(at + 1, 'pause', seconds));
   const facts = [...faults, ...others(100)];
   expect(storyOf('wrong', facts).filter((line) => line.includes('Fault'))).toEqual([
-    '#1 Fault: queue pauses until 1.000000s [5 more times, last at 0.180000s]',
+    '#1 Fault: queue pauses until 4.000000s [4 more times, last at 0.150000s]',
+    '#6 Fault: queue pauses until 100.000000s',
   ]);
   const story = storyOf('wrong', facts, { isShrunk: false });
   expect(story.filter((line) => /fault/i.test(line))).toEqual([

@@ -1,13 +1,15 @@
+import type { TraceLine } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
 import type { ReplayedEvent } from '../src/model/replayed-events.ts';
-import type { RunNodes } from '../src/model/run-nodes.ts';
+import { RunNodes } from '../src/model/run-nodes.ts';
 import { StateFields } from '../src/model/state-fields.ts';
 import { StateTexts, type Handling } from '../src/model/state-texts.ts';
 import { cutAtBorders, describeText, describeValue } from '../src/rendering/short-values.ts';
 
 const NAMES = ['boss', 'n1', 'n2', 'n3', 'n4', 'n5'];
 const NODES = {
-  nameMessage: (line: unknown, otherwise: (line: unknown) => string) => otherwise(line),
+  nameMessage: (line: TraceLine, otherwise?: (line: TraceLine) => string) => otherwise?.(line) ?? line.type,
+  listMessages: RunNodes.prototype.listMessages,
   inspectorOf: () => ({}),
   isStateMachine: () => true,
 } as unknown as RunNodes;
@@ -28,7 +30,7 @@ function render(first: object, steps: readonly Step[], more: Partial<Handling> =
   });
   const texts = new StateTexts(NODES, new StateFields(NAMES, { events, firstStates: new Map([['boss', first]]) }));
   const { header, changes } = events.at(-1)!;
-  return texts.describeHandling({ header, change: changes[0]!, ...more }).replace(/^.*?: /, '');
+  return texts.describeHandling({ header, change: changes[0]!, ...more }).text.replace(/^.*?: /, '');
 }
 
 it('rare changes come first, and a tick field is hidden unless the story follows it', () => {
@@ -61,18 +63,18 @@ it('shows node names for any non-counter field that matches the sender too often
 
 it('shows node names in a Set of voters if each new member is the sender', () => {
   const steps = [[2], [2, 1]].map((ids): Step => [{ voters: new Set(ids) }, `n${ids.at(-1)}`]);
-  expect(render({ voters: new Set() }, steps)).toBe('voters [n2] → [n2, n1]');
+  expect(render({ voters: new Set() }, steps)).toBe('voters gains n1');
 });
 
 it('shows node names in any list that only ever gains senders', () => {
   const first: Step = [{ heard: [1] }, 'n1'];
-  expect(render({ heard: [] }, [first, [{ heard: [1, 2] }, 'n2']])).toBe('heard [n1] → [n1, n2]');
-  expect(render({ heard: [] }, [first, [{ heard: [1, 2] }, 'n3']])).toBe('heard [1] → [1, 2]');
+  expect(render({ heard: [] }, [first, [{ heard: [1, 2] }, 'n2']])).toBe('heard gains n2 at index 1');
+  expect(render({ heard: [] }, [first, [{ heard: [1, 2] }, 'n3']])).toBe('heard gains 2 at index 1');
 });
 
 it('shifting a long array counts as one change', () => {
   const queue = Array.from({ length: 500 }, (_, id) => ({ id }));
-  expect(render({ queue }, [[{ queue: structuredClone(queue.slice(1)) }]])).toBe('queue loses {id: 0} at index 0');
+  expect(render({ queue }, [[{ queue: structuredClone(queue.slice(1)) }]])).toBe('queue drops {id: 0} at index 0');
 });
 
 it("omits a record's unchanged fields and the middle of a long path", () => {
@@ -94,7 +96,7 @@ it('a change inside an item shows the part that differs', () => {
 });
 
 it('strings that only move up in a list do not count as changed', () => {
-  expect(render({ members: ['a', 'b', 'c'] }, [[{ members: ['a', 'c'] }]])).toBe('members loses "b"');
+  expect(render({ members: ['a', 'b', 'c'] }, [[{ members: ['a', 'c'] }]])).toBe('members drops "b"');
 });
 
 it('a JSON datagram reads like a message, with short UUIDs', () => {
@@ -104,7 +106,7 @@ it('a JSON datagram reads like a message, with short UUIDs', () => {
 
 it('a truncation and an append count as one change, even in exposed values', () => {
   expect(render({ exposed: { log: 'abcdefg'.split('') } }, [[{ exposed: { log: 'abcdex'.split('') } }]])).toBe(
-    'log loses ["f", "g"] from index 5 and gains "x" at index 5',
+    'log drops ["f", "g"] from index 5 and gains "x" at index 5',
   );
 });
 
@@ -112,7 +114,7 @@ it.each([
   [0, 'before'],
   [1, 'after'],
 ])('a message that leaves %i events after a write is sent %s a sync', (i, word) => {
-  const sent = [{ i, atMicros: 0, kind: 'send', to: 'n1', data: { type: 'ack' } }];
+  const sent = [{ i, atMicros: 0, kind: 'send', to: 'n1', type: 'ack', data: { type: 'ack' } }];
   expect(render({}, [[{}]], { sent, diskWrites: new Set(['boss cell vote']) })).toBe(
     `writes vote to disk; ${word} a sync, sends ack to n1`,
   );
@@ -121,6 +123,24 @@ it.each([
 it('shortens a long value by dropping whole items and fields, but keeps its key and value', () => {
   const entry = { epoch: 1, request: { type: 'put', key: 'x', value: 7 } };
   expect(describeValue([entry, entry, entry], { width: 5 })).toBe('[2 more, {request: put {key: "x", value: 7}, …}]');
+});
+
+it('shows a broadcast once, with the values that differ', () => {
+  const sent = [1, 2].map((id) => {
+    const data = { type: 'append', id, body: { term: 3 } };
+    return { i: 0, atMicros: 0, kind: 'send', to: `n${id}`, type: 'append', data };
+  });
+  expect(render({}, [[{}]], { sent })).toBe('sends append {id: 1 | 2, body: {term: 3}} to n1, n2');
+});
+
+it("abbreviates a message's nested fields instead of omitting them", () => {
+  const message = { type: 'append', id: 5, body: { term: 3, leader: 'n1', entries: ['first', 'second'] } };
+  expect(describeValue(message, { width: 20 })).toBe('append {id: 5, body: {term: 3, …}}');
+});
+
+it("keeps a transaction step's action and key", () => {
+  const step = ['r', 'x', Array.from({ length: 12 }, (_, at) => at)];
+  expect(describeValue([step], { width: 1 })).toBe('[["r", "x", [11 more, 11]]]');
 });
 
 it('handles cyclic values', () => {

@@ -131,9 +131,44 @@ describe("a failure's story", () => {
     expect(storyOf({ ...forgetful, build }).at(-1)).toBe('guard: isAwake is false');
   });
 
-  it('points to the handler whose write was lost in a restart, rather than to the read', () => {
-    const { focus } = withStory(forgetful, failureOf(forgetful, runSeed(forgetful, '0'))!).story!;
-    expect(focus).toEqual({ eventIndex: 2, node: 'server', handler: 'write' });
+  it("gives a debugger command instead of guessing where a client's wrong result came from", () => {
+    const { focus, traceBack } = withStory(forgetful, failureOf(forgetful, runSeed(forgetful, '0'))!).story!;
+    expect({ focus, traceBack }).toEqual({ focus: undefined, traceBack: 'why 10' });
+  });
+
+  it('shows the long pause behind a timeout, although short ones surround it', () => {
+    const leader: AnyProgram = {
+      ...bystander,
+      onTimer(_state, timer, host) {
+        host.send(1, { type: 'write', value: 1 });
+        host.after(5_000, timer);
+      },
+      onMessage() {},
+    };
+    const follower: AnyProgram = {
+      ...bystander,
+      start(host) {
+        host.after(50_000, { type: 'wake' });
+        return { value: 0 };
+      },
+      onMessage: (state) => void (state.value = 1),
+      onTimer(state, timer, host) {
+        if (state.value === 0) throw new Error('takes over');
+        state.value = 0;
+        host.after(50_000, timer);
+      },
+    };
+    const pause = (at: number, until: number) => ({ kind: 'pause', nodes: [0], at, until }) as const;
+    const story = storyOf({
+      ...relay,
+      draw: () => ({ settings: {}, faults: [pause(59_000, 60_000), pause(62_000, 300_000), pause(75_000, 76_000)] }),
+      build: (plan) => ({
+        disk: relay.build(plan).disk,
+        network: CONSTANT_NETWORK,
+        nodes: Object.entries({ leader, follower }).map(([name, program]) => ({ name, program, options: {} })),
+      }),
+    });
+    expect(story).toContainEqual(expect.stringMatching(/Fault: leader pauses until 0.300000s$/));
   });
 
   it('points to the line where a handler threw', () => {
@@ -340,7 +375,7 @@ describe("a story's causal chain", () => {
       },
     });
     expect(story).toContainEqual(
-      expect.stringContaining('from client: log loses {entry: {request: {id: 7}}} at index 2; sends'),
+      expect.stringContaining('from client: log drops {entry: {request: {id: 7}}} at index 2; sends'),
     );
   });
 });

@@ -77,14 +77,14 @@ function storyOf(program: AnyProgram, faults: Fault[]): string[] {
 }
 
 describe('following a value', () => {
-  it('shows its confirmation, its loss and the fault, and marks the step that failed to persist it', () => {
+  it('shows its confirmation, its loss and the fault, and marks the restart that lost it', () => {
     expect(storyOf(server(), [{ kind: 'crash', nodes: [0], at: 100_000, until: 110_000 }])).toEqual([
       'server handles write {value: "v1"} from client: value null → "v1"; sends answer {value: null} to client',
-      '> server handles write {value: "v2"} from client: value "v1" → "v2"; sends answer {value: ' +
+      'server handles write {value: "v2"} from client: value "v1" → "v2"; sends answer {value: ' +
         'null} to client [stores "v2"; confirms "v2"]',
       'client: op2 (write "v2" -> ok)',
       'Fault: server loses power until 0.110000s',
-      'server restarts: value "v2" → null [loses "v2"]',
+      '> server restarts: value "v2" → null [loses "v2"]',
       'server handles read from client: sends answer {value: null} to client',
       'client: op3 (read -> nil)',
     ]);
@@ -106,30 +106,31 @@ describe('following a value', () => {
     expect(storyOf(forgetful, []).join('\n')).toContain('server handles its retry timer: value');
   });
 
-  it('marks the restart rather than the write if the value had reached the disk', () => {
-    const plain = server();
-    const saving: AnyProgram = {
-      ...plain,
-      onMessage(state, message, from, host) {
-        if (message.type === 'write') {
-          host.disk.cell('value').write(message.value);
-          host.sendWhenDurable(0, { type: 'ping' });
-        }
-        plain.onMessage(state, message, from, host);
+  it("doesn't say that a proxy loses a value when it finishes a request", () => {
+    const proxy: AnyProgram = {
+      ...server(),
+      onMessage(state, { type, value }, from, host) {
+        if (type === 'read') host.send(from, { type: 'answer', value: null });
+        if (type !== 'write') return;
+        state.value = value;
+        host.after(1_000, { type: 'retry' });
+      },
+      onTimer(state, _timer, host) {
+        state.value = null;
+        host.send(1, { type: 'answer', value: null });
       },
     };
-    const story = storyOf(saving, [{ kind: 'crash', nodes: [0], at: 100_000, until: 110_000 }]);
-    expect(story.find((line) => line.startsWith('>'))).toContain('server restarts');
+    expect(storyOf(proxy, []).join('\n')).not.toMatch(/loses|removes|^>/m);
   });
 
-  it('marks the step that restores an older value', () => {
+  it('shows the step that restores an older value', () => {
     expect(storyOf(server('v1'), [])).toEqual([
       'server handles write {value: "v1"} from client: value null → "v1"; sends answer {value: null} to client ' +
         '[stores "v1"]',
       'server handles write {value: "v2"} from client: value "v1" → "v2"; sends answer {value: null} to client ' +
         '[stores "v2"; confirms "v2"]',
       'client: op2 (write "v2" -> ok)',
-      '> server handles its retry timer: value "v2" → "v1" [stores "v1"; overwrites "v2"]',
+      'server handles its retry timer: value "v2" → "v1" [stores "v1"; overwrites "v2"]',
       'server handles read from client: sends answer {value: "v1"} to client',
       'client: op3 (read -> "v1")',
     ]);

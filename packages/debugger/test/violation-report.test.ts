@@ -5,12 +5,11 @@ import { withStory } from '../src/story/build-story.ts';
 import { relayScenario } from './support/relay-scenario.ts';
 
 const scenario = relayScenario(19);
-const options = { lastEvents: 60 };
-const failure = failureOf(scenario, runSeed(scenario, '0', options), options)!;
+const failure = failureOf(scenario, runSeed(scenario, '0'), {})!;
 
 describe('a violation report', () => {
-  it('shows the violation, the last events and the command that reproduces it', () => {
-    const report = describeFailure(failure, 'barksim replay relay.json', { width: 80, events: 3 });
+  it('shows the violation and the command that reproduces it', () => {
+    const report = describeFailure(failure, 'barksim replay relay.json', { width: 80 });
     expect(report.replace(failure.fingerprint, 'FINGERPRINT')).toMatchInlineSnapshot(`
       "Violated: relay/modest
         expected  at most 19 rumors
@@ -18,12 +17,6 @@ describe('a violation report', () => {
         at        event 200, at 1.200731s of virtual time
         nodes     n2
         run       test/relay, seed 0, fingerprint FINGERPRINT
-
-      The last events
-        #198  1.200086s  n1 <- n3  rumor  { text: 'n3-11' }
-        #199  1.200373s  n3 <- n1  rumor  { text: 'n1-11' }
-        #200  1.200731s  n2 <- n1  rumor  { text: 'n1-11' }
-                           violation of relay/modest
 
       Replay: barksim replay relay.json"
     `);
@@ -44,7 +37,7 @@ describe('a violation report', () => {
 
   it('does not exceed its width', () => {
     const wide = { ...failure, violation: { ...failure.violation, seen: 'a very long sentence '.repeat(20).trim() } };
-    const lines = describeFailure(wide, 'barksim replay', { width: 60, events: 60 }).split('\n');
+    const lines = describeFailure(wide, 'barksim replay', { width: 60 }).split('\n');
     expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(60);
     expect(lines.filter((line) => line.includes('a very long')).length).toBeGreaterThan(5);
   });
@@ -57,7 +50,6 @@ describe('a violation report', () => {
     };
     const report = describeFailure(failure, 'barksim replay', { style });
     expect(report).toContain('<Violated:> *relay/modest*');
-    expect(report).toContain('<violation of relay/modest>');
   });
 });
 

@@ -17,7 +17,14 @@ import { holdsLock } from '../clients/clients.ts';
 import { DURATION, limitToMicros, type Duration } from '../duration.ts';
 import type { NodeView } from '../node-view.ts';
 import type { Check } from './check.ts';
-import { historyUseOf, judgeHistory, operationsOf, type HistoryChecker } from './judge-history.ts';
+import {
+  accessIn,
+  accessToValues,
+  historyUseOf,
+  judgeHistory,
+  operationsOf,
+  type HistoryChecker,
+} from './judge-history.ts';
 import { checkOf } from './property-checks.ts';
 import type { Moment, Property, RunFacts } from './property.ts';
 
@@ -54,7 +61,11 @@ export function linearizable(model?: Specification): Check {
 }
 
 function linearizability(model: Specification): HistoryChecker {
-  return { model, check: (operations) => checkHistory(operations, model, { maxSteps: MAX_STEPS }) };
+  return {
+    model,
+    accessOf: (operation) => accessIn(model, operation),
+    check: (operations) => checkHistory(operations, model, { maxSteps: MAX_STEPS }),
+  };
 }
 
 /**
@@ -72,7 +83,7 @@ export function sequentiallyConsistent(model?: Specification): Check {
     historyProperty(SEQUENTIAL, (run) => {
       const specification = model ?? modelOfClients(SEQUENTIAL.name, run);
       const check: HistoryChecker['check'] = (operations) => checkSequentialOrder(operations, specification);
-      return { model: specification, usesSessions: true, check };
+      return { ...linearizability(specification), usesSessions: true, check };
     }),
   );
 }
@@ -87,8 +98,8 @@ function checkSequentialOrder(operations: readonly Operation[], model: Specifica
 }
 
 /**
- * Checks that no acknowledged write is lost: the last read of each object must see that write or a later one. Earlier
- * reads are ignored.
+ * Checks that no acknowledged write is lost: the last read of each object must see that write or a later one. The
+ * ready-made clients never stop writing, so the same goes for their read-back after the faults.
  *
  * @example
  * import { noLostWrites } from 'barksim';
@@ -100,12 +111,14 @@ export function noLostWrites(model?: Specification): Check {
   const name = 'no acknowledged write is lost';
   const property = historyProperty({ name, harm: 'loss' }, (run) => {
     const specification = model ?? modelOfClients(name, run);
+    // Other clients decide for themselves how long to wait before their last reads.
+    const readBackMicros = Object.values(run.programs).some(isReadyMadeClient) ? run.faultsEndMicros : Infinity;
     return {
       ...linearizability(specification),
-      select(operations) {
-        const reads = operations.filter((each) => specification.isObserver(each) && !isPending(each));
-        const lastReads = new Map(reads.toSorted(byReturn).map((read) => [read.key, read]));
-        return operations.filter((each) => !specification.isObserver(each) || lastReads.get(each.key) === each);
+      select(operations, records) {
+        const quiet = records.find(({ invokedAtMicros }) => invokedAtMicros >= readBackMicros);
+        const lastReads = findLastReads(operations, specification, quiet?.invokedOrder ?? Infinity);
+        return operations.filter((each) => !specification.isObserver(each) || lastReads.has(each));
       },
     };
   });
@@ -119,6 +132,20 @@ export function noLostWrites(model?: Specification): Check {
       );
     },
   });
+}
+
+/** Returns each key's last read, and its last read between `quietOrder` and the first overwrite after that. */
+function findLastReads(operations: readonly Operation[], model: Specification, quietOrder: number): Set<Operation> {
+  const isRead = (each: Operation): boolean => model.isObserver(each) && !isPending(each);
+  const overwritten = new Set<unknown>();
+  const lastChances = new Map<unknown, Operation>();
+  for (const each of operations.filter(({ invokedOrder }) => invokedOrder >= quietOrder)) {
+    if (model.isBlind?.(each) === true) overwritten.add(each.key);
+    else if (isRead(each) && !overwritten.has(each.key)) lastChances.set(each.key, each);
+  }
+  const reads = operations.filter(isRead).toSorted(byReturn);
+  const lastReads = new Map(reads.map((read) => [read.key, read]));
+  return new Set([...lastReads.values(), ...lastChances.values()]);
 }
 
 /**
@@ -149,7 +176,7 @@ export function serializable(options: { readonly level?: TransactionLevel } = {}
   const checker: HistoryChecker = {
     model: LIST_TRANSACTIONS,
     kindOf: kindOfTransaction,
-    flow: LIST_FLOW,
+    accessOf: (operation) => accessToValues(LIST_FLOW, operation),
     usesSessions: level.startsWith('strong-session'),
     check: (operations, refused) => checkTransactions(operations, refused, level),
   };
@@ -301,7 +328,7 @@ function historyProperty(
 ): Property {
   return {
     ...described,
-    historyUse: (run) => historyUseOf(() => checkerFor(run)),
+    historyUse: (run) => historyUseOf(run, () => checkerFor(run)),
     isChecked: 'at the end',
     applies: hasCompleted(),
     check: (_nodes, { view }, run) => judgeHistory(view, checkerFor(run)),

@@ -2,7 +2,7 @@
  * The steps that all history checks share: validate each reply against its request, find the first impossible response,
  * and name the operations that prove it. A checker only has to say whether a history is possible.
  */
-import { isPending, type Operation, type Specification } from '@barksim/checkers';
+import { IMPOSSIBLE, isPending, type Operation, type Specification } from '@barksim/checkers';
 import {
   byReturn,
   describeCall,
@@ -16,6 +16,7 @@ import {
 import {
   ContractError,
   formatMicros,
+  type DataAccess,
   type EventPosition,
   type History,
   type HistoryUse,
@@ -23,39 +24,73 @@ import {
   type ViolationEvents,
   type WorldView,
 } from '@barksim/sim-core';
-import type { Finding } from './property.ts';
+import { isReadyMadeClient } from '../clients/client-program.ts';
+import type { Finding, RunFacts } from './property.ts';
 
 type Model = Pick<Specification, 'name' | 'functions' | 'validate' | 'hasNamedArguments' | 'flow'>;
+type Flow = NonNullable<Model['flow']>;
+type Access = Omit<DataAccess, 'record'>;
 
 export interface HistoryChecker {
   readonly model: Model;
   /** Returns the kind that an operation is counted as. Default: its `f`. */
   readonly kindOf?: HistoryUse['kindOf'];
-  /** Finds the values that successful operations write and read. Default: the model's `flow`. */
-  readonly flow?: Pick<NonNullable<Model['flow']>, 'produces' | 'requires'>;
+  /** Returns the data that an operation touches. */
+  readonly accessOf: (operation: Operation) => Access;
   /** Whether the check depends on which client each operation belongs to. */
   readonly usesSessions?: boolean;
   /** Returns the operations to check. Default: all. */
-  readonly select?: (operations: readonly Operation[]) => readonly Operation[];
+  readonly select?: (operations: readonly Operation[], records: readonly OperationRecord[]) => readonly Operation[];
   /** `refused` has the operations that certainly didn't take effect. */
   readonly check: (operations: readonly Operation[], refused: readonly Operation[]) => HistoryVerdict;
 }
 
 /** `create` is only called once there is an operation, because it throws if the clients' data type is unknown. */
-export function historyUseOf(create: () => HistoryChecker): HistoryUse {
+export function historyUseOf({ programs }: RunFacts, create: () => HistoryChecker): HistoryUse {
   let created: HistoryChecker | undefined;
   const checker = (): HistoryChecker => (created ??= create());
   return {
+    clientGroups: Object.keys(programs).filter((group) => isReadyMadeClient(programs[group]!)),
     kindOf: (operation) => checker().kindOf?.(operation) ?? operation?.f,
-    valuesOf(record) {
-      const { model, flow = model.flow } = checker();
-      const operation = operationOf(record, model);
+    listAccesses(records) {
+      if (records.length === 0) return [];
+      const { model, accessOf, select = (all) => all } = checker();
       // A run that is cut short may end before its history is validated.
-      if (flow === undefined || findProblem(operation, model) !== undefined) return { written: [], read: [] };
-      const withKey = (values: readonly unknown[] = []): string[] => values.map((value) => `${operation.key} ${value}`);
-      return { written: withKey(flow.produces(operation)), read: withKey(flow.requires(operation)) };
+      const valid = operationsOf(records, model).filter((operation) => findProblem(operation, model) === undefined);
+      const byId = new Map<Operation['id'], OperationRecord>(records.map((record) => [record.id, record]));
+      return select(valid, records).map((operation) => ({ record: byId.get(operation.id)!, ...accessOf(operation) }));
     },
   };
+}
+
+/** Treats each element of a collection as an item. */
+export function accessToValues(flow: Pick<Flow, 'produces' | 'requires'>, operation: Operation): Access {
+  const withKey = (values: readonly unknown[] = []): string[] => values.map((value) => `${operation.key} ${value}`);
+  const read = isPending(operation) ? [] : withKey(flow.requires(operation));
+  return { written: withKey(flow.produces(operation)), read, isBlind: false };
+}
+
+/**
+ * Unless the model is a collection, treats each key as one item. An operation reads it if its result would be
+ * impossible in the initial state.
+ */
+export function accessIn(model: Specification, operation: Operation): Access {
+  if (model.flow?.shows !== undefined) return accessToValues(model.flow, operation);
+  const items = [String(operation.key)];
+  return {
+    written: model.isObserver(operation) ? [] : items,
+    read: isPending(operation) || isPossibleFirst(model, operation) ? [] : items,
+    isBlind: model.isBlind?.(operation) === true,
+  };
+}
+
+function isPossibleFirst(model: Specification, operation: Operation): boolean {
+  try {
+    return model.apply(model.initial, operation) !== IMPOSSIBLE;
+  } catch {
+    // A user's model may rely on earlier operations, for example to create an account.
+    return false;
+  }
 }
 
 /** Checks a run's history. Throws ContractError if a client's request doesn't fit the model. */
@@ -97,7 +132,7 @@ function decide(records: readonly OperationRecord[], checker: HistoryChecker, vi
   const failed = records.filter(({ outcome }) => outcome === 'failed');
   const refused = failed.map((record) => operationOf(record, model, view));
   const malformed = findMalformedReply(all, model);
-  const selected = select(all);
+  const selected = select(all, records);
   const operations = malformed === undefined ? selected : historyBefore(selected, malformed.blocked.returnedOrder);
   const check = (prefix: readonly Operation[]): HistoryVerdict => checker.check(prefix, refused);
   const verdict = view === undefined ? check(operations) : findFirstViolation(operations, check);

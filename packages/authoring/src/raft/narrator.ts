@@ -4,7 +4,7 @@ import { describeElection } from './narration/elections.ts';
 import { describeReplication } from './narration/replication.ts';
 import { Step } from './narration/step.ts';
 import { describeMessage, describeNode } from './narration/words.ts';
-import { isSegment, MessageDescriber, type Sent } from './packets.ts';
+import { isPacket, isSegment, MessageDescriber, type Sent } from './packets.ts';
 import type { KitOptions, RaftView } from './views.ts';
 
 /** Extends the program's own narrator, `own`, with descriptions of Raft events such as elections. */
@@ -19,15 +19,21 @@ export function raftNarrator(kit: KitOptions, servers: readonly NodeId[], own: N
     return story.message?.(message) ?? usual ?? message.type;
   }
 
+  /** Names the message that arrives in an event. Returns undefined for a packet whose content is unknown. */
+  function nameArrival({ header: { kind, type, data } }: NarratedEvent): string | undefined {
+    if (kind !== 'message') return undefined;
+    // A segment's own name, such as `connection request`, says nothing about Raft.
+    if (isSegment(data as Sent) && !messages?.describe(data as Sent)) return undefined;
+    const name = narrator.message?.(data) ?? type;
+    return name === type && isPacket(data as Sent) ? undefined : name;
+  }
+
   /** Records each term's leader, the vote requests, and the last recognized message on each link. */
-  function remember({ node, header, memory }: NarratedEvent, view: RaftView): void {
+  function remember({ node, header, memory }: NarratedEvent, view: RaftView, text: string | undefined): void {
     if (view.role === 'leader') memory.set(`leader of term ${view.term}`, node);
     if (header.kind !== 'message') return;
     const message = messages?.describe(header.data as Sent);
     if (message?.type === 'request-vote') memory.set(`request of ${header.from} in term ${message.term}`, message);
-    // A segment's own name, such as `connection request`, says nothing about Raft.
-    const isNamed = !isSegment(header.data as Sent) || message;
-    const text = isNamed ? narrator.message?.(header.data) : undefined;
     if (text !== undefined && text !== header.type) memory.set(`message from ${header.from} to ${node}`, text);
   }
 
@@ -35,8 +41,9 @@ export function raftNarrator(kit: KitOptions, servers: readonly NodeId[], own: N
     const before = viewOf(event.before);
     const after = viewOf(event.after);
     if (!after) return [];
-    remember(event, after);
-    const step = new Step(kit, servers, event, { before: before ?? after, after });
+    const messageName = nameArrival(event);
+    remember(event, after, messageName);
+    const step = new Step(kit, servers, event, { before: before ?? after, after, messageName });
     if (!before) {
       if (after.term > 0) step.say(2, `starts as ${describeNode(kit, after)}`);
     } else if (event.hasBooted) {

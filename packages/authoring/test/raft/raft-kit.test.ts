@@ -97,21 +97,21 @@ it('a TCP segment is named after its first message', () => {
   expect(kit.narrate([0, 1]).message!(segment)).toBe('vote for term 2');
 });
 
-it('stories describe terms, votes and entries', () => {
+it('stories describe terms, votes and entries, and name the message that caused them', () => {
   const narrator = raftKit({ group: 'n', view: (state) => state })(() => undefined).kit!.narrate([0, 1]);
   const before: RaftView = { term: 1, role: 'leader', votedFor: 0, log: entries(1, 1, 1), commitIndex: 1 };
   const after: RaftView = { term: 2, role: 'follower', votedFor: 1, log: entries(1, 2), commitIndex: 2 };
   const event = {
     node: 'n1',
     nodeNames: ['n1', 'n2'],
-    header: { kind: 'message', from: 'n2' },
+    header: { kind: 'message', from: 'n2', type: 'append', data: { type: 'append' } },
     before,
     after,
     lines: [],
     memory: new Map(),
   };
   expect(narrator.event!(event as unknown as NarratedEvent).map(({ text }) => text)).toEqual([
-    'n1 steps down and becomes follower of term 2',
+    'n1 steps down and becomes follower of term 2, after receiving append from n2',
     'n1 votes for n2 in term 2',
     'n1 removes entries 2 to 3 of term 1',
     'n1 appends entry 2 of term 2 from n2',

@@ -28,13 +28,14 @@ process.on('exit', () => fs.rmSync(folder, { recursive: true }));
 
 function measure(name: string, run: PlantedRun): Verdict {
   const failure = explainRun(run);
-  if (!showsFocus(failure.story!)) fail(`${name}: the report does not highlight any event as the likely cause`);
+  if (!showsFocus(failure.story!)) fail(`${name}: the story doesn't show its \`look at\` event`);
   return judge(run, failure);
 }
 
-function describeVerdict({ lines, isShown, isInFocus }: Verdict): string {
+function describeVerdict({ lines, isShown, hasFocus, isInFocus }: Verdict): string {
   const shown = isShown ? 'shows the mistake' : 'misses the mistake';
-  return `${lines} lines, ${isInFocus ? 'points at the mistake' : shown}`;
+  if (isInFocus) return `${lines} lines, points at the mistake`;
+  return `${lines} lines, ${shown}${hasFocus ? ', points elsewhere' : ''}`;
 }
 
 /** Compares a group's score with its row on the page, or replaces that row with `--write`. */

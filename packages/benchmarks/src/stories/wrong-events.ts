@@ -22,7 +22,9 @@ export interface Verdict {
   readonly lines: number;
   /** Whether the failure report includes an event in which the planted bug took effect. */
   readonly isShown: boolean;
-  /** Whether the planted bug took effect in the event that the report highlights as the likely cause. */
+  /** Whether the report has a `look at` line. */
+  readonly hasFocus: boolean;
+  /** Whether the planted bug took effect in the event on that line. */
   readonly isInFocus: boolean;
 }
 
@@ -34,9 +36,9 @@ export function explainRun({ scenario, seed, options = {}, foundIn }: PlantedRun
   return withStory(scenario, { ...failure, ...(foundIn && { foundIn }) });
 }
 
-/** Whether the story has a line for its `focus`, the event that is the likely cause of the failure. */
+/** Whether the story has a line for its `focus`, if it has one. */
 export function showsFocus({ lines, focus }: Story): boolean {
-  return lines.some(({ eventIndex }) => eventIndex === focus?.eventIndex);
+  return focus === undefined || lines.some(({ eventIndex }) => eventIndex === focus.eventIndex);
 }
 
 export function judge(run: PlantedRun, failure: Failure): Verdict {
@@ -44,7 +46,7 @@ export function judge(run: PlantedRun, failure: Failure): Verdict {
   const isWrongAt = 'witnessed' in run ? askWitness(run, failure) : compareWithCorrect(run, failure);
   const isInFocus = focus !== undefined && isWrongAt(focus.eventIndex);
   const isShown = isInFocus || lines.toReversed().some(({ eventIndex }) => isWrongAt(eventIndex));
-  return { lines: lines.length, isShown, isInFocus };
+  return { lines: lines.length, isShown, hasFocus: focus !== undefined, isInFocus };
 }
 
 /**

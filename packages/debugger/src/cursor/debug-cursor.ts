@@ -74,6 +74,11 @@ export class DebugCursor {
     return this.timeline.totalEvents;
   }
 
+  /** The number of events that reports give for the run. It ends at the violation, if there is one. */
+  get eventCount(): number {
+    return this.timeline.violation?.eventIndex ?? this.end;
+  }
+
   /** The current event and its state changes. */
   get event(): TimelineEvent {
     return this.timeline.eventAt(this.#position);

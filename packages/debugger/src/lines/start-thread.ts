@@ -41,7 +41,7 @@ export async function traceHandlers(target: DebugTarget): Promise<HandlerTrace[]
   if (story === undefined || violation === undefined) return [];
   const { blackBoxes } = new RunNodes(scenario, plan!, bug);
   if (story.focus ? blackBoxes.includes(story.focus.node) : blackBoxes.length > 0) return [];
-  const shown = [...story.lines, story.focus ?? violation, story.rival ?? violation];
+  const shown = [...story.lines, story.focus ?? violation];
   const tracedEvents = new Set(shown.map(({ eventIndex }) => eventIndex));
   const worker = startThread(target, { violation, laterEvents: LATER_EVENTS, tracedEvents });
   let traces: HandlerTrace[] = [];

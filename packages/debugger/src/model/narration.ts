@@ -1,5 +1,5 @@
 /** Describes a range of events in words (see `Narrator`). This is slow, because it records every state. */
-import type { TraceLine } from '@barksim/sim-core';
+import type { StoryLineParts, TraceLine } from '@barksim/sim-core';
 import { describeCall, type CallSentence } from './call-sentences.ts';
 import { toRunEvent, withLosses } from './describe-event.ts';
 import { MessageFates } from './message-fates.ts';
@@ -155,8 +155,8 @@ export class Narration {
     const { hasBooted } = change;
     const hasChanged = this.texts.shownDifferences(change).length > 0;
     if (!hasBooted && !hasChanged && sent.length === 0) return [];
-    let text: string | undefined;
-    const describe = (): string => (text ??= this.ending.mask(this.texts.describeHandling(handling)));
+    let parts: StoryLineParts | undefined;
+    const describe = (): StoryLineParts => (parts ??= this.ending.mask(this.texts.describeHandling(handling)));
     const kind = hasBooted ? 'restart' : `handle ${header?.type ?? header?.kind}`;
     const importanceOfChange = hasChanged ? 2 : 0;
     const importance = hasBooted ? 3 : importanceOfChange;
@@ -166,7 +166,10 @@ export class Narration {
       importance,
       isPlain: true,
       get text() {
-        return describe();
+        return describe().text;
+      },
+      get abbreviations() {
+        return describe().abbreviations!;
       },
     } as const;
     return [sentence];

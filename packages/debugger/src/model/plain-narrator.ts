@@ -6,13 +6,14 @@ import {
   type Narrator,
   type OperationId,
   type Sentence,
+  type StoryLineParts,
   type TraceLine,
 } from '@barksim/sim-core';
 import { callFaultInWords } from './describe-event.ts';
 import { describeOperand, describeOperation } from '../rendering/short-texts.ts';
 import { factOf, firstLineOf, type OperationStep } from './trace-facts.ts';
 
-export interface PlainSentence extends Sentence {
+export interface PlainSentence extends Sentence, Pick<StoryLineParts, 'abbreviations'> {
   /** A category that similar sentences share, such as `handle vote`. Calls and faults don't have one. */
   readonly kind?: string;
   /** Whether the sentence comes from a `Narrator` that the scenario supplies. Always false for a node's boot. */

@@ -1,6 +1,6 @@
 /** The event model shared by all front ends: stories, the terminal, the HTML viewer, editors and exports. */
 import { groupBy } from '@barksim/checkers/internal';
-import type { EventLines, Micros, SourcePlace, StoryLine } from '@barksim/sim-core';
+import type { EventLines, Micros, SourcePlace, StoryLine, StoryLineParts } from '@barksim/sim-core';
 import type { PlainSentence } from './plain-narrator.ts';
 
 /** One event. It is plain JSON, because it reaches the HTML viewer through a worker or a file. */
@@ -42,13 +42,7 @@ export interface RunMessage {
   readonly name: string;
 }
 
-export interface EventSentence {
-  /** The node that the sentence is about. Missing for faults and for sentences about the whole run. */
-  readonly node?: string;
-  /** Starts with the node's name, if `node` is set. */
-  readonly text: string;
-  /** Extra details, such as `after 2s`, that are shown in brackets after the text. */
-  readonly remarks?: readonly string[];
+export interface EventSentence extends StoryLineParts, Pick<StoryLine, 'parts'> {
   /** The entry in `remarks` that lists lost messages. */
   readonly loss?: string;
   /** Whether the sentence describes a fault or an intervention. */
@@ -71,6 +65,7 @@ export interface PlacedSentence extends EventSentence, StoryLine {}
 /** A sentence that describes what one node did in an event. */
 export interface NodeSentence extends PlacedSentence, PlainSentence {
   readonly node: string;
+  readonly importance: PlainSentence['importance'];
 }
 
 /** Returns the sentence without its leading node name. */
@@ -78,7 +73,7 @@ export function predicateOf({ node = '', text }: EventSentence): string {
   return text.startsWith(node) ? text.slice(node.length) : text;
 }
 
-export function withRemark<Sentence extends EventSentence>(sentence: Sentence, remark: string): Sentence {
+export function withRemark<Line extends EventSentence>(sentence: Line, remark: string): Line {
   return { ...sentence, remarks: [...(sentence.remarks ?? []), remark] };
 }
 
@@ -95,6 +90,11 @@ export function withoutLosses({ text, remarks = [], loss }: EventSentence): stri
 /** Joins an event's sentences into one string, without the lost messages. */
 export function summaryOf({ sentences }: RunEvent): string {
   return sentences.map(withoutLosses).join('; ');
+}
+
+/** Returns text such as `21 of 280`. A failed run's `count` ends at the violation, but the run itself may continue. */
+export function describePosition(index: number, count: number): string {
+  return index <= count ? `${index} of ${count}` : `${index} (after the violation)`;
 }
 
 /** Returns the nodes that appear in `events` or `involved`, in the order of `nodeNames`. */

@@ -40,6 +40,7 @@ export interface FieldValue {
 }
 
 interface EntryPart {
+  /** The name of the field that holds the value. Empty for a list item, or for the entry itself. */
   readonly name: string;
   readonly text: string;
   readonly isString: boolean;
@@ -186,9 +187,10 @@ export class RunFields {
   }
 
   #partsOf(path: StatePath, value: unknown, depth = 0): EntryPart[] {
+    const name = depth > 0 && typeof path.at(-1) === 'string' ? String(path.at(-1)) : '';
     const parts = keyedPartsOf(value).slice(0, MAX_ITEMS);
     if (parts.length === 0 || depth === MAX_DEPTH)
-      return [{ name: String(path.at(-1)), text: this.#textOf(path, value), isString: typeof value === 'string' }];
+      return [{ name, text: this.#textOf(path, value), isString: typeof value === 'string' }];
     return parts.flatMap(([key, item]) => this.#partsOf([...path, this.#mask(key)], item, depth + 1));
   }
 

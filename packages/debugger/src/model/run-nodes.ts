@@ -95,7 +95,14 @@ export class RunNodes {
   /** Lists the messages that a node sent in `lines`, such as `vote to n1, n2, and entry 3 to n1`. Can be empty. */
   listSent(node: string | undefined, lines: readonly TraceLine[]): string {
     const sent = lines.filter(({ kind, from }) => kind === 'send' && from === node);
-    return listMessages(sent, (line) => this.nameMessage(line));
+    return this.listMessages(sent);
+  }
+
+  /** Lists messages with their receivers. `describe` gets the messages that have the same name. */
+  listMessages(sent: readonly TraceLine[], describe?: (lines: readonly TraceLine[]) => string): string {
+    const groups = [...groupBy(sent, (line) => this.nameMessage(line))];
+    const receiversOf = (lines: readonly TraceLine[]): string => [...new Set(lines.map(({ to }) => to))].join(', ');
+    return groups.map(([name, lines]) => `${describe?.(lines) ?? name} to ${receiversOf(lines)}`).join(', and ');
   }
 
   /** Whether an event is just housekeeping for a connection or the event loop, such as a TCP handshake. */
@@ -107,12 +114,6 @@ export class RunNodes {
   isRoutine({ from, data }: TraceLine): boolean {
     return this.narratorOf(from).isRoutine?.(data) === true;
   }
-}
-
-/** Lists messages with their receivers, such as `vote to n1, n2, and entry 3 to n1`. */
-export function listMessages(sent: readonly TraceLine[], nameMessage: (line: TraceLine) => string): string {
-  const receiversOf = (lines: readonly TraceLine[]): string => [...new Set(lines.map(({ to }) => to))].join(', ');
-  return [...groupBy(sent, nameMessage)].map(([name, lines]) => `${name} to ${receiversOf(lines)}`).join(', and ');
 }
 
 /** Returns a function that describes a failed run's messages and timers, using the node's own `describe` hook. */

@@ -32,7 +32,7 @@ import { isTurningPoint } from './turning-points.ts';
 export interface RunOverview {
   readonly nodeNames: readonly string[];
   /**
-   * The nodes to show in a large cluster, most relevant first: the nodes in the event that likely contains the bug,
+   * The nodes to show in a large cluster, most relevant first: the nodes in the report's `look at` event,
    * then the nodes involved in the violation, and then any others in the events that led to it.
    */
   readonly storyNodes: readonly string[];

@@ -1,5 +1,5 @@
 /** Generic descriptions of what a handler did and of a node's state, for protocols that don't provide their own. */
-import { counted, type TraceLine } from '@barksim/sim-core';
+import { counted, type StoryLineParts, type TraceLine } from '@barksim/sim-core';
 import type { StatePath } from '@barksim/sim-core/internal';
 import { formatPath, formatShortPath, maskAt } from '../rendering/paths.ts';
 import {
@@ -10,10 +10,11 @@ import {
   isSmall,
   partsOf,
   shortenUuids,
+  Variants,
   type ValueOptions,
 } from '../rendering/short-values.ts';
 import type { Ending, NodeChange } from './replayed-events.ts';
-import { listMessages, type RunNodes } from './run-nodes.ts';
+import type { RunNodes } from './run-nodes.ts';
 import { isSameValue, isWorthShowing, type ValueDifference } from '../rendering/short-texts.ts';
 import { differencesOf, ownState, startsWith, type StateFields } from './state-fields.ts';
 import { overlaps, valueAt } from './value-history.ts';
@@ -21,7 +22,8 @@ import { overlaps, valueAt } from './value-history.ts';
 const MAX_CHANGES = 4;
 /** Maximum number of changes per event to pass to `#widen`, which compares each with all the others. */
 const MAX_WIDENED = 50;
-const CHANGES_WIDTH = 120;
+/** The width of a value in an abbreviation. */
+const SHORT = { width: 28 };
 /** Larger numbers are usually timestamps or ids, whose digits mean little to a reader. */
 const MAX_READABLE = 1e6;
 const STATE_WIDTH = 180;
@@ -39,6 +41,9 @@ export interface Handling {
   readonly followed?: readonly StatePath[];
 }
 
+/** How much of a message to show: only its name, or also its fields. */
+type Detail = 'name' | ValueOptions;
+
 export class StateTexts {
   readonly #nodes: RunNodes;
   readonly #fields: StateFields;
@@ -51,32 +56,49 @@ export class StateTexts {
   }
 
   /** Describes a handler call, such as `n1 handles ping from n2: count 0 → 1; after a sync, sends pong to n2`. */
-  describeHandling({ change, header, isResumed, sent = [], diskWrites, followed = [] }: Handling): string {
+  describeHandling({ change, header, isResumed, sent = [], diskWrites, followed = [] }: Handling): StoryLineParts {
     const { node, hasBooted } = change;
     const boots = change.before === undefined ? ' boots' : ' restarts';
-    const start = `${node}${hasBooted ? boots : this.#describeTrigger(header, isResumed)}`;
-    const changes = this.#listChanges(change, followed, start);
     const written = [...(diskWrites ?? [])].filter((name) => name.startsWith(`${node} `));
-    const list = (hasWaited: boolean): string =>
-      listMessages(
-        sent.filter(({ i }) => hasWaited === (i !== header?.i)),
-        (line) => this.nameMessage(line, start + changes),
-      );
-    const atOnce = list(false);
-    const later = list(true);
-    const parts = [
-      changes,
-      written.length > 0 && `writes ${written.map((name) => name.split(' ').slice(2).join(' ')).join(', ')} to disk`,
-      atOnce && `${written.length > 0 ? 'before a sync, ' : ''}sends ${atOnce}`,
-      later && `after a sync, sends ${later}`,
-    ].filter(Boolean);
-    return parts.length === 0 ? start : `${start}: ${parts.join('; ')}`;
+    const names = written.map((name) => name.split(' ').slice(2).join(' '));
+    const start = (options?: Detail): string =>
+      node + (hasBooted ? boots : this.#describeTrigger(header, isResumed, options));
+    const sends = (options?: Detail): string => {
+      const [atOnce, later] = [true, false]
+        .map((isNow) => sent.filter(({ i }) => isNow === (i === header?.i)))
+        .map((lines) => this.listMessages(lines, options));
+      const first = atOnce && `${written.length > 0 ? 'before a sync, ' : ''}sends ${atOnce}`;
+      return [first, later && `after a sync, sends ${later}`].filter(Boolean).join('; ');
+    };
+    const changes = this.#listChanges(change, followed);
+    const main = this.#listChanges(change, followed, 1);
+    const writes = written.length > 0 ? `writes ${names.join(', ')} to disk` : '';
+    const effects = [changes, writes, sends()].filter(Boolean).join('; ');
+    const abbreviations = [
+      { long: sends(), short: sends('name') },
+      { long: start(), short: start(SHORT) },
+      { long: changes, short: main },
+      { long: main, short: this.#listChanges(change, followed, 1, SHORT) },
+      { long: start(SHORT), short: start('name') },
+      { long: `; ${writes}; `, short: '; ' },
+    ];
+    const text = effects === '' ? start() : `${start()}: ${effects}`;
+    return { text, abbreviations: abbreviations.filter(({ long, short }) => long !== short) };
   }
 
-  nameMessage(line: TraceLine, said = ''): string {
+  /** Lists messages with their receivers. A broadcast appears once, as in `put {key: "x" | "y"} to n1, n2`. */
+  listMessages(sent: readonly TraceLine[], detail: Detail = {}): string {
+    return this.#nodes.listMessages(sent, (lines) => this.#nameMessages(lines, detail));
+  }
+
+  #nameMessages(lines: readonly TraceLine[], detail: Detail): string {
+    const line = lines[0]!;
     // A node with its own transport sends packets, whose fields aren't worth showing.
-    if (this.#nodes.inspectorOf(line.from).isRoutine !== undefined) return this.#nodes.nameMessage(line);
-    return this.#nodes.nameMessage(line, ({ data }) => this.#describe([], data, said));
+    if (detail === 'name' || this.#nodes.inspectorOf(line.from).isRoutine !== undefined)
+      return this.#nodes.nameMessage(line);
+    return this.#nodes.nameMessage(line, () =>
+      this.#format([], merge(lines.map(({ data }) => this.#mask(data))), detail),
+    );
   }
 
   /**
@@ -103,7 +125,7 @@ export class StateTexts {
         if (kind === 'constant') rank = 3;
         else if (kind === 'log') rank = 1;
         else if (kind !== undefined && isObject(value)) rank = 2;
-        const text = `${formatPath(path)} is ${this.#describe(path, value, '', options)}`;
+        const text = `${formatPath(path)} is ${this.#describe(path, value, options)}`;
         return { rank: name === wantedName ? -1 : rank, text };
       })
       .sort((a, b) => a.rank - b.rank)
@@ -174,44 +196,40 @@ export class StateTexts {
     return isResized || isRenewed || isEmptied || isShifted(parent) ? parent : difference;
   }
 
-  #listChanges(change: NodeChange, followed: readonly StatePath[], said: string): string {
+  #listChanges(change: NodeChange, followed: readonly StatePath[], max = MAX_CHANGES, options?: ValueOptions): string {
     const all = this.#changesOf(change, followed);
     const readable = all.filter((each) => !isUnreadable(each));
-    const needed = [...all.slice(0, 1), ...readable.filter(({ path }) => isAmong(path, followed))];
-    const texts = new Map<ValueDifference, string>();
-    for (const each of [...new Set([...needed, ...readable])].slice(0, MAX_CHANGES)) {
-      const earlier = [...texts.values()].join(', ');
-      const text = this.#describeChange(each, said + earlier);
-      if (needed.includes(each) || earlier.length + text.length <= CHANGES_WIDTH) texts.set(each, text);
-    }
-    const leftOut = all.length - texts.size;
-    const more = leftOut === 0 ? [] : [counted(leftOut, 'more change')];
-    return [...all.flatMap((each) => texts.get(each) ?? []), ...more].join(', ');
+    const ranked = [...readable.filter(({ path }) => isAmong(path, followed)), ...all.slice(0, 1), ...readable];
+    const shown = [...new Set(ranked)].slice(0, max);
+    const texts = all.filter((each) => shown.includes(each)).map((each) => this.#describeChange(each, options));
+    return [...texts, ...(shown.length < all.length ? [counted(all.length - shown.length, 'more change')] : [])].join(
+      ', ',
+    );
   }
 
-  #describeChange(difference: ValueDifference, said: string): string {
+  #describeChange(difference: ValueDifference, options?: ValueOptions): string {
     const { path, before, after } = difference;
     const name = formatShortPath(path, (at) => this.#fields.ids.nameOfKey(path.slice(0, at), path[at]));
-    if (before === undefined) return `${name} is ${this.#describe(path, after, said)}`;
-    if (after === undefined) return `${name} is gone (it was ${this.#describe(path, before)})`;
+    if (before === undefined) return `${name} is ${this.#describe(path, after, options)}`;
+    if (after === undefined) return `${name} is gone (it was ${this.#describe(path, before, options)})`;
     if (isUnreadable(difference)) {
       const growth = Number(after) - Number(before);
       return `${name} ${growth > 0 ? 'rises' : 'falls'} by ${Math.abs(growth)}`;
     }
     if (isShifted(difference)) {
       const asSets = { path, before: new Set(before as string[]), after: new Set(after as string[]) };
-      return `${name} ${this.#describeItems(asSets, said)}`;
+      return `${name} ${this.#describeItems(asSets, options)}`;
     }
-    if (isObject(before) && isObject(after) && !areSmall(before, after))
-      return `${name} ${this.#describeItems(difference, said)}`;
-    const old = this.#describe(path, before);
-    const now = this.#describe(path, after);
+    if (isAppended(difference) || (isObject(before) && isObject(after) && !areSmall(before, after)))
+      return `${name} ${this.#describeItems(difference, options)}`;
+    const old = this.#describe(path, before, options);
+    const now = this.#describe(path, after, options);
     // Long strings might differ only in the truncated part.
     return old === now ? `${name} changes` : `${name} ${old} → ${now}`;
   }
 
-  /** Describes a collection's changes, such as `loses [8 more, "e"] from index 3 and gains "x" at index 3`. */
-  #describeItems(difference: ValueDifference, said: string): string {
+  /** Describes a collection's changes, such as `drops [8 more, "e"] from index 3 and gains "x" at index 3`. */
+  #describeItems(difference: ValueDifference, options?: ValueOptions): string {
     const { path, before, after } = withoutCommonEnd(difference);
     const describe = (verb: string, one: unknown, other: unknown): string[] => {
       const others = new Map(partsOf(other));
@@ -221,25 +239,30 @@ export class StateTexts {
       const own = partsOf(one).filter(([key, item]) => !isKept(item) && !isSameValue(item, others.get(key)));
       if (own.length === 0) return [];
       const items = own.map(([, item]) => item);
-      if (!isList(one)) return [`${verb} ${this.#describe(path, new Map(own), said)}`];
+      if (!isList(one)) return [`${verb} ${this.#describe(path, new Map(own), options)}`];
       const first = own[0]![0] as number;
       const isSingle = own.length === 1;
-      const text = isSingle ? this.#describe([...path, first], items[0], said) : this.#describe(path, items, said);
+      const text = isSingle
+        ? this.#describe([...path, first], items[0], options)
+        : this.#describe(path, items, options);
       return [`${verb} ${text}${one instanceof Set ? '' : ` ${isSingle ? 'at' : 'from'} index ${first}`}`];
     };
-    return [...describe('loses', before, after), ...describe('gains', after, before)].join(' and ') || 'changes';
+    return [...describe('drops', before, after), ...describe('gains', after, before)].join(' and ') || 'changes';
   }
 
-  #describe(path: StatePath, value: unknown, said = '', options: ValueOptions = {}): string {
-    const masked = maskAt(this.#mask, path, value);
-    return describeValue(masked, { ...options, path, ids: this.#fields.ids, said, adapt: shortenUuids });
+  #describe(path: StatePath, value: unknown, options?: ValueOptions): string {
+    return this.#format(path, maskAt(this.#mask, path, value), options);
   }
 
-  #describeTrigger(header: TraceLine | undefined, isResumed = false): string {
+  #format(path: StatePath, masked: unknown, options?: ValueOptions): string {
+    return describeValue(masked, { ...options, path, ids: this.#fields.ids, adapt: shortenUuids });
+  }
+
+  #describeTrigger(header: TraceLine | undefined, isResumed = false, detail: Detail = {}): string {
     if (header === undefined) return '';
     const { kind, type, from } = header;
     if (kind === 'message')
-      return ` ${isResumed ? 'continues with' : 'handles'} ${this.nameMessage(header)} from ${from}`;
+      return ` ${isResumed ? 'continues with' : 'handles'} ${this.#nameMessages([header], detail)} from ${from}`;
     if (kind === 'timer')
       return this.#nodes.isStateMachine(header.node!) ? ` handles its ${type} timer` : ' runs a timer';
     return kind === 'restart' ? ' tries to restart' : ' finishes a sync';
@@ -249,6 +272,23 @@ export class StateTexts {
 /** Whether `path` overlaps any path in `followed`, with or without the `exposed` prefix that processes use. */
 function isAmong(path: StatePath, followed: readonly StatePath[]): boolean {
   return followed.some((other) => overlaps(path, other) || overlaps(['exposed', ...path], other));
+}
+
+/** Combines values that have the same fields into one, in which the fields that differ are `Variants`. */
+function merge(values: readonly unknown[]): unknown {
+  const [first] = values;
+  if (values.every((value) => isSameValue(value, first))) return first;
+  const keysOf = (value: unknown): string[] => (isObject(value) && !isList(value) ? Object.keys(value) : []);
+  const keys = keysOf(first);
+  if (keys.length === 0 || !values.every((value) => isSameValue(keysOf(value), keys))) return new Variants(values);
+  return Object.fromEntries(keys.map((key) => [key, merge(values.map((value) => valueAt(value, [key])))]));
+}
+
+/** Whether a list that had items gained more at its end. */
+function isAppended({ before, after }: ValueDifference): boolean {
+  if (!isList(before) || !isList(after)) return false;
+  const old = [...before];
+  return old.length > 0 && isSameValue(old, [...after].slice(0, old.length));
 }
 
 /** Whether a list of distinct strings gained or lost items, which shifted the remaining items. */

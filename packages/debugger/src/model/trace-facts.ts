@@ -40,7 +40,7 @@ function subjectsOf<Type extends KnownFact['type']>(
  * they have no route or table name that could be used to find related calls.
  */
 export function hasSubject({ about = [] }: ReportedViolation): boolean {
-  return about.some(({ type }) => type !== 'operation');
+  return about.some(({ type }) => type !== 'operation' && type !== 'thrown');
 }
 
 /** Returns the ids of the client operations that the violation is about, and that this event completes. */

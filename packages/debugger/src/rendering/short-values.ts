@@ -8,8 +8,6 @@ export interface ValueOptions {
   /** The path to the value within the node state or message that contains it. */
   readonly path?: StatePath;
   readonly ids?: Record<'nameOfValue' | 'nameOfKey', (path: StatePath, id: unknown) => string | undefined>;
-  /** The text that precedes the value. A long nested object that already appears there is shortened to `{…}`. */
-  readonly said?: string;
   /** Words that must stay visible. The first field or item that contains one is never omitted. */
   readonly wanted?: readonly string[];
   /** Transforms each string before it is truncated. */
@@ -18,10 +16,18 @@ export interface ValueOptions {
 
 type Part = readonly [key: unknown, value: unknown];
 
+/** The values that one field has in the messages of a broadcast. */
+export class Variants {
+  readonly values: readonly unknown[];
+
+  constructor(values: readonly unknown[]) {
+    this.values = values;
+  }
+}
+
 const WIDTH = 80;
 const MAX_DEPTH = 5;
 const SMALL_SIZE = 5;
-const MAX_REPEATED_LENGTH = 24;
 /** The fields that say what an operation is about. */
 const KEY_FIELDS: readonly unknown[] = ['key', 'value'];
 /** Matches a short quoted string, a word, a number or a source location. */
@@ -31,16 +37,19 @@ export const UUID = /\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b/g;
 
 /** Formats a value, such as `{term: 2, entries: [3 more, put {key: "x"}]}`. An object's `type` precedes its fields. */
 export function describeValue(value: unknown, options: ValueOptions = {}, depth = 0): string {
-  const { path = [], ids, said = '', adapt } = options;
+  const { path = [], ids, adapt } = options;
   if (typeof value === 'string') return JSON.stringify(cutAtBorders(adapt?.(value) ?? value, 0, WIDTH));
   if (!isObject(value)) return ids?.nameOfValue(path, value) ?? String(value);
   if (ArrayBuffer.isView(value)) return `${value.byteLength} bytes`;
+  if (value instanceof Variants) {
+    const width = (options.width ?? WIDTH) / value.values.length;
+    const texts = value.values.slice(0, SMALL_SIZE).map((each) => describeValue(each, { ...options, width }, depth));
+    return texts.join(' | ') + (value.values.length > SMALL_SIZE ? ' | …' : '');
+  }
   const { type } = value as { readonly type?: unknown };
   const isTyped = typeof type === 'string';
   const parts = partsOf(value).filter(([key]) => !isTyped || key !== 'type');
-  const listed = depth === MAX_DEPTH ? '…' : listParts(parts, isList(value), options, depth);
-  const isRepeated = path.length > 0 && listed.length > MAX_REPEATED_LENGTH && said.includes(listed);
-  const content = isRepeated ? '…' : listed;
+  const content = depth === MAX_DEPTH ? '…' : listParts(value, parts, options, depth);
   if (isTyped) return parts.length === 0 ? type : `${type} {${content}}`;
   return isList(value) ? `[${content}]` : `{${content}}`;
 }
@@ -53,8 +62,9 @@ export function describeText(text: string): string {
 }
 
 /** Lists as many parts as fit, preferring the `wanted` part, a list's last items and a record's primitive fields. */
-function listParts(parts: readonly Part[], hidesKeys: boolean, options: ValueOptions, depth: number): string {
+function listParts(whole: object, parts: readonly Part[], options: ValueOptions, depth: number): string {
   const { width = WIDTH, path = [], ids, wanted = [] } = options;
+  const hidesKeys = isList(whole);
   const isNumbered = typeof parts[0]?.[0] === 'number';
   const rankOf = ([key, value]: Part): number => {
     if (isObject(value)) return 2;
@@ -66,12 +76,15 @@ function listParts(parts: readonly Part[], hidesKeys: boolean, options: ValueOpt
     ? [...parts.slice(0, end).reverse(), ...parts.slice(end)]
     : parts.toSorted((a, b) => rankOf(a) - rankOf(b));
   const main = preferred.find((part) => isNumbered || (isObject(part[1]) && hasKeyField(part, depth))) ?? preferred[0];
-  const isFlat = isSmall(parts);
+  // In a tuple, such as `["append", "x", […]]`, the first items say what the last one means.
+  const isTuple = hidesKeys && parts.length <= SMALL_SIZE && parts.some(([, value]) => !isObject(value));
+  const isMessage = depth === 0 && 'type' in whole;
+  const keepsAll = isTuple || isSmall(parts);
   const texts = new Map<Part, string>();
   let room = width;
   for (const part of preferred) {
     const [key, value] = part;
-    const isKept = isFlat || part === (found ?? main) || KEY_FIELDS.includes(key);
+    const isKept = keepsAll || part === (found ?? main) || KEY_FIELDS.includes(key) || (isMessage && isObject(value));
     if (room <= 0 && !isKept) continue;
     const label = hidesKeys ? '' : `${ids?.nameOfKey(path, key) ?? describeKey(key, depth + 1)}: `;
     // Only the parts that must be kept are shortened to fit. The others are omitted if they are too long.

@@ -1,11 +1,10 @@
 /** Describes a failure: the violated property, its story, and the command that reproduces it. */
 import { counted, countFaults, formatMicros, HARMS, SECOND, type Failure } from '@barksim/sim-core';
 import { PLAIN, type Style } from '../rendering/palette.ts';
-import { formatTraceLines } from '../rendering/trace-lines.ts';
 import { printable, withPrintableTexts } from '../rendering/printable.ts';
 import { nameRun } from './run-name.ts';
 import { describeStarvation } from './starvation-text.ts';
-import { describeFocus, formatStory } from './story-text.ts';
+import { formatStory, nameFocus } from './story-text.ts';
 import { wrapped } from '../rendering/wrapped.ts';
 
 export interface ReportOptions {
@@ -13,17 +12,17 @@ export interface ReportOptions {
   readonly style?: Style;
   /** Maximum number of characters in a line. Default: 100. */
   readonly width?: number;
-  /** How many of the last events to show in detail. Defaults to 0, or to 8 if the failure has no story. */
-  readonly events?: number | undefined;
+  /** Whether to show the story's events in full. By default, each is shortened to two lines. */
+  readonly showsDetails?: boolean | undefined;
+  /** Lines to show after the story. */
+  readonly appendix?: readonly string[];
   /** Whether to show the run's fingerprint. Defaults to true. */
   readonly showsFingerprint?: boolean;
-  /** Formats a node's message or timer in the list of last events. By default, its fields are shown. */
-  readonly describe?: ((payload: unknown, node: string) => string | undefined) | undefined;
 }
 
 const DEFAULT_WIDTH = 100;
-const DEFAULT_EVENTS = 8;
 const LABEL_WIDTH = 10;
+const TRACE_BACK = 'to trace it back, open the run with `barksim debug` and enter';
 
 /**
  * Formats a failure as a readable report. `replayCommand` is the command that reproduces the run, or undefined if there
@@ -41,7 +40,7 @@ export function describeFailure(
 ): string {
   const failure = withPrintableTexts(given);
   const { violation, story } = failure;
-  const { style = PLAIN, width = DEFAULT_WIDTH, events = story === undefined ? DEFAULT_EVENTS : 0 } = options;
+  const { style = PLAIN, width = DEFAULT_WIDTH, appendix = [] } = options;
   const fingerprint = options.showsFingerprint === false ? '' : `, fingerprint ${failure.fingerprint}`;
   const lines = [
     `${style.bad('Violated:')} ${style.strong(violation.property)}`,
@@ -52,7 +51,8 @@ export function describeFailure(
     ...(violation.title === undefined ? [] : [`  ${'title'.padEnd(LABEL_WIDTH)}${violation.title}`]),
     ...(violation.harm === undefined ? [] : [labelled('harm', HARMS[violation.harm].description, width)]),
     labelled('at', describeMoment(failure), width),
-    ...(story?.focus === undefined ? [] : [labelled('look at', describeFocus(story), width)]),
+    ...(story?.focus === undefined ? [] : [labelled('look at', nameFocus(story.focus), width)]),
+    ...(story?.traceBack === undefined ? [] : [labelled('cause', `${TRACE_BACK} \`${story.traceBack}\``, width)]),
     ...(violation.nodes.length === 0 ? [] : [labelled('nodes', violation.nodes.join(', '), width)]),
     labelled('run', nameRun(failure) + fingerprint, width),
     ...(failure.foundIn === undefined ? [] : [labelled('size', describeSize(failure, failure.foundIn), width)]),
@@ -60,8 +60,8 @@ export function describeFailure(
     ...labelledLines('disk', story?.disk ?? [], width),
     ...labelledLines('faults', story?.assumptions ?? [], width),
     ...starvationLines(failure, style, width),
-    ...(story === undefined ? [] : ['', ...formatStory(story, style, width)]),
-    ...lastEvents(given, events, { style, width, describe: options.describe }),
+    ...(story === undefined ? [] : ['', ...formatStory(story, style, width, options.showsDetails)]),
+    ...appendix,
     ...(replayCommand === undefined ? [] : ['', `${style.strong('Replay:')} ${replayCommand}`]),
   ];
   return lines.join('\n');
@@ -103,21 +103,6 @@ function describeSize(
   if (found.isInterrupted === true) return `${size}, which was interrupted`;
   if (found.isTimedOut === true) return `${size}, which stopped at its time limit`;
   return found.maxEvents === undefined ? size : `${size}, which stopped at its event limit`;
-}
-
-/**
- * Formats the last `count` events before the violation. Pass the failure before its control characters are escaped,
- * because decoding packets needs the raw bytes. The returned lines are safe to print.
- */
-function lastEvents(
-  { lastEvents: lines, nodeNames }: Failure,
-  count: number,
-  options: Pick<ReportOptions, 'describe'> & { readonly style: Style; readonly width: number },
-): string[] {
-  if (count === 0) return [];
-  const last = lines.at(-1)?.i ?? 0;
-  const shown = lines.filter((line) => line.i > last - count);
-  return ['', options.style.strong('The last events'), ...formatTraceLines(shown, { ...options, nodeNames })];
 }
 
 function labelledLines(label: string, lines: readonly string[], width: number): string[] {

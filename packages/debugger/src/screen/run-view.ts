@@ -9,7 +9,7 @@ import { findCause } from '@barksim/sim-core/internal';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
 import { describeProgress } from '../lines/line-debugger.ts';
 import { findMainCall } from '../model/find-calls.ts';
-import { nodesIn, summaryOf, withoutLosses, type RunEvent } from '../model/run-event.ts';
+import { describePosition, nodesIn, summaryOf, withoutLosses, type RunEvent } from '../model/run-event.ts';
 import type { Palette } from '../rendering/palette.ts';
 import { describeActivity, showFocusedLine } from '../session/commands/show-position.ts';
 import { DebugSession, type CommandAnswer } from '../session/debug-session.ts';
@@ -290,12 +290,12 @@ export class RunView {
 
   #drawHeader(): string[] {
     const { strong, error, faint } = this.#palette;
-    const { timeline, position, end } = this.#cursor;
+    const { timeline, position, eventCount } = this.#cursor;
     const { violation } = timeline;
     const eventMode = this.#rows === this.#all ? 'all events' : 'story';
     const what = this.#calls === undefined ? eventMode : 'calls';
     return [
-      `${strong(this.#description)}  ${faint(`${what}, event ${position} of ${end}`)}`,
+      `${strong(this.#description)}  ${faint(`${what}, event ${describePosition(position, eventCount)}`)}`,
       violation === undefined ? 'No property was violated in this run.' : error(`✗ ${violation.seen}`),
     ];
   }

@@ -58,10 +58,10 @@ export class DebugSession implements CommandContext {
   /** Moves to the event that the report says to look at. Returns the lines to print before the first prompt. */
   open(): string[] {
     const { cursor, target } = this;
-    const { totalEvents, violation } = cursor.timeline;
+    const { violation } = cursor.timeline;
     const explanation = openAtFocus(cursor, target, 'type `violation`');
     return [
-      `${printable(nameTarget(target))}: ${totalEvents} events.`,
+      `${printable(nameTarget(target))}: ${cursor.eventCount} events.`,
       ...(violation === undefined ? ['No property was violated in this run.'] : []),
       // If the debugger opens at the violation, `showPosition` already prints it.
       ...(violation !== undefined && cursor.focus !== undefined ? describeViolation(violation, this) : []),

@@ -1,6 +1,5 @@
-/** Opens the debugger at the bug's likely location, which reports print after `look at`. All front ends use this. */
+/** Opens the debugger at the event that reports print after `look at`. All front ends use this. */
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
-import { nameFocus } from '../report/story-text.ts';
 import { storyModelOf } from '../story/origin-budget.ts';
 import { storyOf } from '../story/build-story.ts';
 import type { DebugTarget } from '../target.ts';
@@ -14,16 +13,13 @@ export function openAtFocus(cursor: DebugCursor, target: DebugTarget, toViolatio
   const { model, timeline } = cursor;
   const { violation } = timeline;
   if (violation === undefined) return [];
-  const { focus, rival } = target.story ?? storyOf(storyModelOf(model, target), target);
+  const { focus } = target.story ?? storyOf(storyModelOf(model, target), target);
   const namesCode = (focus?.handler ?? focus?.place) !== undefined;
   if (focus === undefined || (focus.eventIndex === violation.eventIndex && !namesCode))
     cursor.moveTo(violation.eventIndex);
   else cursor.moveToFocus(focus);
   const isSameEvent = focus?.eventIndex === violation.eventIndex;
   const where = isSameEvent ? 'the end of this event' : `event ${violation.eventIndex}`;
-  const reason = `The bug may be in event ${focus?.eventIndex}. To go to the violation at ${where}, ${toViolation}.`;
-  return [
-    ...(cursor.focus === undefined ? [] : [reason]),
-    ...(rival === undefined ? [] : [`The other read in this race is ${nameFocus(rival)}.`]),
-  ];
+  const reason = `The report points at event ${focus?.eventIndex}. To go to the violation at ${where}, ${toViolation}.`;
+  return cursor.focus === undefined ? [] : [reason];
 }

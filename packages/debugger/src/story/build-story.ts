@@ -1,5 +1,12 @@
 /** Builds a failure's story: a few sentences about the faults, losses and events that explain the violation. */
-import { DivergenceError, type Failure, type ReportedViolation, type Scenario, type Story } from '@barksim/sim-core';
+import {
+  DivergenceError,
+  findStarvation,
+  type Failure,
+  type ReportedViolation,
+  type Scenario,
+  type Story,
+} from '@barksim/sim-core';
 import { focusOn } from '../model/event-focus.ts';
 import type { Narration } from '../model/narration.ts';
 import { inWords, type PlacedSentence, type TracedEvent } from '../model/run-event.ts';
@@ -11,9 +18,9 @@ import { Steps } from './facts/steps.ts';
 import { modelForStory, storyModelOf } from './origin-budget.ts';
 import { describeAssumptions } from './remarks/assumptions.ts';
 import { describeSilence } from './remarks/describe-silence.ts';
-import { withException } from './remarks/exception.ts';
+import { describeBootOutput, withException } from './remarks/exception.ts';
 import { findHealthyCalls } from './remarks/first-difference.ts';
-import { describeHealing, describeInterventions } from './sentences/describe-faults.ts';
+import { describeEarlierFaults, describeHealing, describeInterventions } from './sentences/describe-faults.ts';
 
 /**
  * How many events to consider when explaining a failure in a cluster of Linux servers. Heartbeats alone would use up
@@ -26,20 +33,27 @@ export interface LinkedStory extends Story {
   readonly lines: readonly PlacedSentence[];
 }
 
-/** Adds the story to a failure, unless the story is empty. */
-export function withStory(scenario: Scenario, failure: Failure): Failure {
-  const build = (): LinkedStory => buildStory(modelForStory(scenario, failure), failure).story;
+/** Adds what explains a failure: its story, unless that is empty, and any signs of starvation. */
+export function withStory(scenario: Scenario, found: Failure): Failure {
+  let failure = found;
+  const build = (): LinkedStory => {
+    const starvation = findStarvation(scenario, found);
+    failure = { ...found, ...(starvation && { starvation }) };
+    return buildStory(modelForStory(scenario, found), found).story;
+  };
   const story = orProblem(failure.violation, build, failure.options.strict);
   return story.lines.length === 0 ? failure : { ...failure, story: toSavedStory(story) };
 }
 
 /** Converts a story to the format stored in failure files. */
 export function toSavedStory(linked: LinkedStory): Story {
-  const lines = linked.lines.map(({ eventIndex, atMicros, text, isMarked }) => ({
+  const lines = linked.lines.map(({ eventIndex, atMicros, text, isMarked, isWhole, parts }) => ({
     eventIndex,
     atMicros,
     text,
     ...(isMarked && { isMarked }),
+    ...(isWhole && { isWhole }),
+    ...(parts && { parts }),
   }));
   return { ...linked, lines };
 }
@@ -58,8 +72,7 @@ export function storyOf(model: RunModel, options?: StoryOptions): LinkedStory {
  * Builds a story, or returns a line that explains why it couldn't be built. An error here must not hide the failure.
  *
  * Building a story replays the run on copies of the nodes' state, which changes the outcome if a node mutates a shared
- * object. In strict mode, that mistake has already been reported, so the story is left empty and the report shows the
- * last events instead.
+ * object. In strict mode, that mistake has already been reported, so the story is left empty.
  */
 function orProblem(
   { eventIndex, atMicros }: ReportedViolation,
@@ -100,9 +113,14 @@ export function buildStory(model: RunModel, options: StoryOptions = {}): BuiltSt
   const { events, ending } = narration;
   const steps = new Steps(model, narration);
   const composed = composeStory(gatherFacts(steps, foundIn !== undefined));
-  const { lines: written, values, overlap, disk, focus, rival } = withException(composed, violation);
+  const { lines: written, values, overlap, disk, focus } = withException(composed, violation);
   // Narrating the states may have revealed secrets that weren't known when the trace was recorded.
-  const lines = written.map((line) => ({ ...line, text: ending.mask(line.text) }));
+  const lines = written.map((line) => ({
+    ...line,
+    text: ending.mask(line.text),
+    // A secret that has been cut short can't be recognized.
+    abbreviations: (line.abbreviations ?? []).filter(({ long }) => ending.mask(long) === long),
+  }));
   const named = new Set([...violation.nodes, ...lines.map(({ node }) => node)]);
   const isUp = (name: string): boolean => ending.isUp[nodes.names.indexOf(name)]!;
   // Omit processes that are down: a crash already has its own line, and a finished client doesn't need one.
@@ -114,13 +132,17 @@ export function buildStory(model: RunModel, options: StoryOptions = {}): BuiltSt
   const states = involved.map((name) => ({ name, text: isUp(name) ? describe(name) : 'down' }));
   const problems = ending.mask([...nodes.narratorProblems.values()].slice(0, 1));
   const all = [
+    ...(foundIn === undefined ? [] : describeEarlierFaults(nodes, narration)),
     ...describeInterventions(timeline.plan.interventions ?? [], events),
     ...(ending.faults.length === 0 ? [] : describeHealing(events)),
+    ...(eventIndex === 0 ? describeBootOutput(timeline) : []),
     ...lines,
     ...silence,
     ...problems.map((text) => ({ eventIndex, atMicros, text })),
   ].sort((a, b) => a.eventIndex - b.eventIndex);
   const assumptions = foundIn === undefined ? [] : describeAssumptions(model, events);
+  // A check at the end of the run has no event of its own.
+  const hasEvent = narration.eventAt(eventIndex)?.atMicros === atMicros;
   const story: LinkedStory = {
     lines: all.map(toStoryLine),
     nodes: states.filter(({ text }) => text !== ''),
@@ -128,9 +150,16 @@ export function buildStory(model: RunModel, options: StoryOptions = {}): BuiltSt
     ...(disk && { disk }),
     ...(assumptions.length > 0 && { assumptions }),
     ...(focus && { focus: { ...focusOn(model, narration, focus.eventIndex, focus.node), ...focus } }),
-    ...(rival && { rival }),
+    ...(focus === undefined && hasEvent && { traceBack: findTraceBack(steps) }),
   };
   return { story, narration, chosenEvents: () => narration.describeEvents(all).filter(({ isMinor }) => !isMinor) };
+}
+
+/** Returns the debugger command that shows where the wrong value came from. A client only received that value. */
+function findTraceBack(steps: Steps): string {
+  const { eventIndex } = steps.model.violation!;
+  const [source] = steps.answersTo(steps.in(eventIndex));
+  return `why ${source?.at.eventIndex ?? eventIndex}`;
 }
 
 /**
@@ -180,11 +209,15 @@ function addsInformation(fact: Fact, steps: Steps): boolean {
 
 function toStoryLine(line: PlacedSentence): PlacedSentence {
   const { eventIndex, atMicros, isMarked, isFault, isLostWrite, transaction, call, place, mentions = [] } = line;
+  const { node, text, remarks = [], importance = 0, abbreviations = [] } = line;
+  const hasParts = node !== undefined || remarks.length + abbreviations.length > 0;
   return {
     eventIndex,
     atMicros,
     text: inWords(line),
+    ...(hasParts && { parts: { ...(node && { node }), text, remarks, importance, abbreviations } }),
     ...(isMarked && { isMarked }),
+    ...((line.isWhole ?? isLostWrite) && { isWhole: true }),
     ...(isFault && { isFault }),
     ...(isLostWrite && { isLostWrite }),
     ...(transaction && { transaction }),

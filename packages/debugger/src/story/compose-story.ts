@@ -8,18 +8,10 @@ import type { EventSentence, PlacedSentence } from '../model/run-event.ts';
 import { operationsEndedBy } from '../model/trace-facts.ts';
 import { Causes, isRemark } from './chain/causes.ts';
 import { Chain } from './chain/chain.ts';
-import { findFocus, findRace, findSuspect, markOf } from './chain/focus.ts';
+import { findFocus } from './chain/focus.ts';
+import { findRace } from './chain/race.ts';
 import { findEnding, findRoots } from './chain/symptoms.ts';
-import {
-  isCall,
-  isFault,
-  isUncaught,
-  momentOf,
-  toTrail,
-  type CallFact,
-  type Fact,
-  type FactsOfRun,
-} from './facts/facts.ts';
+import { isCall, isFault, momentOf, toTrail, type CallFact, type Fact, type FactsOfRun } from './facts/facts.ts';
 import { groupRepeats } from './facts/repeats.ts';
 import type { Steps } from './facts/steps.ts';
 import { carries, sends } from './facts/values.ts';
@@ -37,11 +29,8 @@ import { StoryWriter } from './sentences/story-writer.ts';
 
 /** Stop adding causes once the story has this many lines. A handler call counts as one, however long its text is. */
 const MAX_LINES = 19;
-/**
- * If a shrunk run has no more than `MAX_FAULTS.shown` faults, its report shows them all. At most `MAX_FAULTS.counted`
- * of them count toward `MAX_LINES`.
- */
-const MAX_FAULTS = { counted: 4, shown: 8 };
+/** A shrunk run's story shows all its faults, but only this many count toward `MAX_LINES`. */
+const COUNTED_FAULTS = 4;
 const MAX_NOTES = 12;
 
 export interface FailedRun extends FactsOfRun {
@@ -51,14 +40,14 @@ export interface FailedRun extends FactsOfRun {
   readonly healthyCalls: readonly RunCall[] | undefined;
 }
 
-export interface ComposedStory extends Pick<Story, 'overlap' | 'disk' | 'focus' | 'rival'> {
+export interface ComposedStory extends Pick<Story, 'overlap' | 'disk' | 'focus'> {
   readonly lines: readonly PlacedSentence[];
   /** The ids or numbers in the violation's message, such as `id24`. */
   readonly values: readonly string[];
 }
 
 export function composeStory(run: FailedRun): ComposedStory {
-  const { facts, activity, violation, healthyCalls, tester, steps } = run;
+  const { facts, activity, violation, healthyCalls, steps } = run;
   const { eventIndex, atMicros } = violation;
   const endMicros = steps?.model.endMicros ?? atMicros;
   const causes = new Causes(run, steps);
@@ -82,12 +71,12 @@ export function composeStory(run: FailedRun): ComposedStory {
     writer.addRemark(fact, { text: `first difference: the fault-free run gets ${difference!.text}` });
 
   const faults = findNeededFaults(run, losses);
-  const { trails, shown, culprit } = findRoots(run, causes, known);
+  const { trails, shown, lastLoss } = findRoots(run, causes, known);
   const chain = new Chain(causes);
-  for (const step of [...shown, ...(culprit ? [culprit] : [])]) chain.add(step);
+  for (const step of shown) chain.add(step);
   const starts = [...trails, toTrail(differing), ...faults.flatMap((fault) => causes.effectsOf(fault))];
   const isFull = (): boolean => {
-    const counted = new Set([...chain.facts, ...faults.slice(0, MAX_FAULTS.counted)]);
+    const counted = new Set([...chain.facts, ...faults.slice(0, COUNTED_FAULTS)]);
     return writer.write(counted, ({ at }) => [{ at, text: '' }]).length >= MAX_LINES;
   };
   chain.walkBack(starts, eventIndex, isFull);
@@ -98,13 +87,11 @@ export function composeStory(run: FailedRun): ComposedStory {
   const named = operations.map(({ fact }) => fact);
   for (const fact of [...known, ...named, ...differing, ...faults, ...racing]) chain.add(fact);
 
-  const suspect = steps && findSuspect(chain, steps, culprit);
-  const ofCalls = findFocus(chain.facts, causes, unanswered, tester);
-  // A bad reply or an uncaught error can be traced to a source line, but bad state only to a step.
-  const hasLine = ofCalls?.focus.place !== undefined && (ending.length > 0 || [...chain.facts].some(isUncaught));
-  const marksStep = suspect !== undefined && !(hasLine && causes.isExplainedByCalls(suspect.node));
-  const [first = marksStep ? markOf(suspect) : ofCalls, second] = race.map(({ read }) => markOf(read));
-  for (const mark of [first, second]) if (mark !== undefined) writer.mark(mark.fact, mark.focus.eventIndex);
+  const mark = findFocus(run, causes, { ending, unanswered, lastLoss });
+  if (mark !== undefined) {
+    chain.add(mark.fact);
+    writer.mark(mark.fact, mark.focus.eventIndex);
+  }
 
   for (const fact of findFewNotes(causes)) chain.add(fact);
   const written = writer.write(chain.facts, (step) => stepLines(step, chain.visits.get(step)?.trails ?? [], steps!));
@@ -122,19 +109,18 @@ export function composeStory(run: FailedRun): ComposedStory {
     ...describeHoldings(symptoms, activity),
     ...describeLostConnections(losses, activity, { violationIndex: eventIndex, endMicros }, values),
     ...describeAftermath(ending, activity, violation, values).map((text) => ({ text })),
-    ...describeOtherFaults(facts, chain.facts, run.isShrunk),
+    ...describeOtherFaults(facts, chain.facts),
   ];
   const disk = describeDiskRules([...chain.facts], run, (node) => steps?.isProcess(node) ?? true);
   return {
     lines: [
       ...lines.map(({ at, ...sentence }) => ({ ...sentence, eventIndex: at.eventIndex, atMicros: at.atMicros })),
-      ...closing.map((sentence) => ({ ...sentence, eventIndex, atMicros })),
+      ...closing.map((sentence) => ({ ...sentence, eventIndex, atMicros, isWhole: true as const })),
     ],
     values,
     ...(overlap && { overlap: overlap.lines }),
     ...(disk.length > 0 && { disk }),
-    ...(first && { focus: first.focus }),
-    ...(second && { rival: second.focus }),
+    ...(mark && { focus: mark.focus }),
   };
 }
 
@@ -155,7 +141,7 @@ function findOperationCalls(
 }
 
 /**
- * Returns the faults to show even if they have no known link to the violation. For a shrunk run this is usually every
+ * Returns the faults to show even if they have no known link to the violation. For a shrunk run this is every
  * fault, because shrinking has removed the irrelevant ones.
  */
 function findNeededFaults({ facts, isShrunk }: FailedRun, losses: readonly Loss[]): Fact[] {
@@ -163,7 +149,7 @@ function findNeededFaults({ facts, isShrunk }: FailedRun, losses: readonly Loss[
   // A single planned fault can hit a large number of calls.
   const repeats = groupRepeats(faults);
   const firsts = faults.filter((fact) => fact.fault.type === 'planned' || fact === repeats.get(fact)![0]);
-  if (isShrunk ? firsts.length <= MAX_FAULTS.shown : faults.length === 1) return firsts;
+  if (isShrunk || faults.length === 1) return firsts;
   return faults.filter(({ broken }) => losses.some(({ connection }) => broken?.includes(connection)));
 }
 

@@ -41,8 +41,8 @@ function describeRole(step: Step): void {
   } else if (enters(step, 'pre-candidate')) {
     step.say(2, `asks for pre-votes for term ${term + 1}${explainElection(step)}`);
   } else if (before.role === 'leader' && role !== 'leader') {
-    const reason = explainTerm(step);
-    step.say(reason === '' ? 3 : 2, `steps down and becomes ${role} of term ${term}${reason}`);
+    const isExpected = term > before.term && step.received?.term === term;
+    step.say(isExpected ? 2 : 3, `steps down and becomes ${role} of term ${term}${step.describeCause()}`);
   }
 }
 
@@ -66,12 +66,8 @@ function explainElection(step: Step): string {
   const votes = role === 'candidate' ? countVotes(step, term) : undefined;
   if (votes !== undefined) return `, after getting ${votes} in term ${term}`;
   const contact = memory.get(`contact of ${node}`);
-  if (role !== 'follower' || contact === undefined) return '';
+  if (role !== 'follower' || contact === undefined) return step.describeCause();
   return `, ${formatMicros(header.atMicros - contact.atMicros)} after the last AppendEntries from ${contact.from}`;
-}
-
-function explainTerm({ before, after, received, from }: Step): string {
-  return after.term > before.term && received?.term === after.term ? `, because ${from} is in that term` : '';
 }
 
 function describeVote(step: Step): void {
@@ -81,7 +77,8 @@ function describeVote(step: Step): void {
   const isSameVote = after.votedFor === before.votedFor;
   const isNew = vote !== undefined && (term !== before.term || !isSameVote);
   const isUnasked = received !== undefined && vote !== from && after.role === 'follower';
-  if (isNew && isSameVote && isUnasked) return step.say(3, `moves to term ${term}, but keeps its vote for ${vote}`);
+  if (isNew && isSameVote && isUnasked)
+    return step.say(3, `moves to term ${term}, but keeps its vote for ${vote}${step.describeCause()}`);
   if (isNew && vote !== event.node) {
     const logs = compareLogs(step, vote);
     return step.say(logs === '' ? 2 : 3, `votes for ${vote} in term ${term}${logs}`);
@@ -111,7 +108,8 @@ function compareLogs({ kit, event, before, after }: Step, candidate: string): st
 function describeTerm(step: Step): void {
   const { before, received, from } = step;
   const { term, role } = step.after;
-  if (term !== before.term || role !== before.role) step.say(1, `becomes ${role} of term ${term}${explainTerm(step)}`);
+  if (term !== before.term || role !== before.role)
+    step.say(1, `becomes ${role} of term ${term}${step.describeCause()}`);
   else if (received !== undefined && received.term > term)
     step.say(2, `stays in term ${term}, although ${from} is in term ${received.term}`);
 }

@@ -29,11 +29,12 @@ function describeLogChange(step: Step): void {
   while (changed > floor && termAt(kit, before, changed - 1) !== termAt(kit, after, changed - 1)) changed -= 1;
   if (changed <= lastIndexOf(before)) {
     const request = describeAppendEntries(step);
-    const cause = request === undefined ? '' : `, because ${from} sends ${request}`;
+    const cause = request === undefined ? step.describeCause() : `, because ${from} sends ${request}`;
     step.say(3, `removes ${describeEntries(kit, before, changed, lastIndexOf(before))}${cause}`);
   }
   if ((after.snapshotIndex ?? 0) > (before.snapshotIndex ?? 0)) {
-    if (firstIndexOf(after) > changed) step.say(2, `installs a snapshot up to entry ${after.snapshotIndex}`);
+    if (firstIndexOf(after) > changed)
+      step.say(2, `installs a snapshot up to entry ${after.snapshotIndex}${step.describeCause()}`);
     else step.say(1, `takes a snapshot up to entry ${after.snapshotIndex}`);
   }
   describeAppended(step, Math.max(changed, firstIndexOf(after)));
@@ -118,7 +119,7 @@ function describeCommit(step: Step): void {
   const commits = `commits ${describeEntries(kit, after, previous + 1, commitIndex)}`;
   if (after.role !== 'leader' || matchIndex === undefined) {
     const conflict = compareWithLeader(step, previous + 1, commitIndex);
-    return step.say(conflict === '' ? 1 : 3, `${commits}${conflict}`);
+    return step.say(conflict === '' ? 1 : 3, `${commits}${conflict || step.describeCause()}`);
   }
   // Many implementations keep no match index for the leader itself.
   const holders = step.servers.filter((name, peer) => name === event.node || matchIndex[peer]! >= commitIndex);

@@ -4,6 +4,11 @@ import { isPacket, type Sent } from '../packets.ts';
 import type { MessageOf } from '../view-reader.ts';
 import type { KitOptions, RaftMessageView, RaftNode, RaftView } from '../views.ts';
 
+interface StepViews extends Pick<Step, 'before' | 'after'> {
+  /** The name of the message that arrives in the event, if it has one. */
+  readonly messageName: string | undefined;
+}
+
 export class Step {
   readonly kit: KitOptions;
   readonly event: NarratedEvent;
@@ -19,13 +24,15 @@ export class Step {
   /** The name of the node that sent `received`. */
   readonly from: string;
   readonly sentences: Sentence[] = [];
+  readonly #messageName: string | undefined;
 
-  constructor(kit: KitOptions, ids: readonly NodeId[], event: NarratedEvent, views: Pick<Step, 'before' | 'after'>) {
+  constructor(kit: KitOptions, ids: readonly NodeId[], event: NarratedEvent, views: StepViews) {
     const { header, nodeNames } = event;
     this.kit = kit;
     this.event = event;
     this.before = views.before;
     this.after = views.after;
+    this.#messageName = views.messageName;
     this.servers = ids.map((id) => nodeNames[id]!);
     this.from = header.from ?? '';
     this.received = header.kind === 'message' ? this.#read(header.data as Sent, this.from) : undefined;
@@ -34,6 +41,12 @@ export class Step {
   /** Adds a sentence that consists of the node's name followed by `text`. */
   say(importance: Sentence['importance'], text: string): void {
     this.sentences.push({ text: `${this.event.node} ${text}`, importance });
+  }
+
+  /** Returns a clause such as `, after receiving ack from n1`. Only the event's first sentence gets one. */
+  describeCause(): string {
+    if (this.#messageName === undefined || this.sentences.length > 0) return '';
+    return `, after receiving ${this.#messageName} from ${this.from}`;
   }
 
   nameOf(node: RaftNode | null | undefined): string | undefined {

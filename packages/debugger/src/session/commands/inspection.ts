@@ -12,6 +12,7 @@ import {
   type StatePath,
 } from '@barksim/sim-core/internal';
 import type { DebugNode } from '../../cursor/debug-cursor.ts';
+import { describePosition } from '../../model/run-event.ts';
 import { describeBeforeAndAfter, describeChange } from '../../rendering/changes.ts';
 import { inColumns } from '../../rendering/columns.ts';
 import { describeDisk, RECORDS_SHOWN } from '../../cursor/disk-text.ts';
@@ -44,7 +45,8 @@ const where: Command = {
         .join(', '),
     ]);
     const time = `${formatMicros(cursor.world.nowMicros)} of ${formatMicros(cursor.timeline.endMicros)}`;
-    const shown = [`Event ${cursor.position} of ${cursor.end}, ${time}.`, ...showPosition(context), ...inColumns(rows)];
+    const position = describePosition(cursor.position, cursor.eventCount);
+    const shown = [`Event ${position}, ${time}.`, ...showPosition(context), ...inColumns(rows)];
     if (violation === undefined) shown.push('No property was violated in this run.');
     else if (violation.eventIndex !== cursor.position) shown.push(...describeViolation(violation, context));
     return shown;

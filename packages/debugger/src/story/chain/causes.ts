@@ -134,6 +134,7 @@ export class Causes {
       ...ofOutage,
       ...ofOutage.flatMap((fact) => this.steps!.writersOf(fact)),
       ...this.effects.targeting(node, at.eventIndex),
+      ...[...this.steps!.lastHeardBy(step)].flatMap(([peer, since]) => this.effects.silencing(peer, since, step)),
       ...this.steps!.lossesOf(step).flatMap((message) => this.effects.causeOfLoss(message)),
     ];
   }

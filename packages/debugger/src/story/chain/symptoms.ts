@@ -80,7 +80,7 @@ function findSteps(run: FactsOfRun, steps: Steps, values: readonly string[]): Ro
   return {
     trails: write?.trails ?? [...shown.map(essential), ...life.trails, ...followState(steps, named, conflicting)],
     shown: [...shown, ...steps.lastRuleBreak()],
-    culprit: life.culprit,
+    lastLoss: life.lastLoss,
   };
 }
 

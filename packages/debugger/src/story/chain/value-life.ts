@@ -33,8 +33,8 @@ const MAX_VALUES = 2;
 
 export interface Life {
   readonly trails: readonly Trail[];
-  /** The handler call that lost the value on the node that needed it, or that restored an overwritten value. */
-  readonly culprit?: StepFact | undefined;
+  /** The restart in which the value's last copy disappeared. Undefined if a copy is left, or a handler removed it. */
+  readonly lastLoss?: StepFact | undefined;
 }
 
 /** A step that stored, lost or otherwise affected a value. */
@@ -43,7 +43,7 @@ interface Move extends NonNullable<Trail['role']> {
   readonly path: StatePath;
 }
 
-const isLoss = ({ action }: Move): boolean => action === 'loses';
+const isLoss = ({ action }: Move): boolean => action === 'loses' || action === 'removes';
 
 /** Follows an identifier through calls, rows, keys, files and log lines. */
 export function followInCalls(facts: readonly Fact[], value: string): Series[] {
@@ -105,9 +105,6 @@ export function followWrites(steps: Steps): Life | undefined {
     ...steps.returns.map((index) => toTrail(steps.in(index))),
   ];
   const [role] = valuesAt(evidence).map((value) => ({ action: 'confirms', value }) as const);
-  // A node is allowed to drop a value that hasn't been confirmed yet.
-  const losses = ends.filter(isLoss).filter(({ step }) => step.change.hasBooted || step.at.eventIndex > origin);
-  const [loss] = successors.flatMap(({ node }) => losses.filter(({ step }) => step.node === node));
   const lostCopies = onePerNode(lives[0]!.filter(isLoss));
   return {
     trails: [
@@ -119,7 +116,7 @@ export function followWrites(steps: Steps): Life | undefined {
       ...lostCopies.map(({ step, path }) => ({ facts: [step], path, origin: step.at.eventIndex })),
       ...context.map((trail) => ({ ...trail, distance: 1, origin })),
     ],
-    culprit: (revivals[0] ?? loss)?.step,
+    lastLoss: findLastLoss(lives[0]!),
   };
 }
 
@@ -139,7 +136,7 @@ export function followIdentifiers(steps: Steps, reported: readonly string[], [su
   const boots = steps.all.filter(({ node, change }) => change.hasBooted && words.includes(node));
   return {
     trails: [...shown.map((move) => trailOf(steps, move)), ...boots.slice(-1).map(essential)],
-    culprit: losses.find(({ step }) => step.node === suspect)?.step,
+    lastLoss: findLastLoss(lives[0] ?? []),
   };
 }
 
@@ -156,6 +153,11 @@ function storesAt(eventIndex: number, moves: readonly Move[]): Move[] {
 /** Returns the steps in which a node lost the value and never stored it again, newest first. */
 function lastLossesIn(moves: readonly Move[]): Move[] {
   return onePerNode(moves.toReversed()).filter(isLoss);
+}
+
+function findLastLoss(moves: readonly Move[]): StepFact | undefined {
+  const lasts = onePerNode(moves.toReversed());
+  return lasts[0]?.action === 'loses' && lasts.every(isLoss) ? lasts[0].step : undefined;
 }
 
 /**
@@ -205,15 +207,32 @@ function findMoves(steps: Steps, wanted: unknown): Move[] {
     }
     return paths.get(value);
   };
-  return steps.all.flatMap((step) => {
-    const { before, after } = step.change;
+  const moves = steps.all.flatMap((step): Move[] => {
+    const { before, after, hasBooted } = step.change;
     // Skip clients, because a client's record of its own request isn't a stored copy.
     if (before === after || !steps.showsState(step.node) || steps.isClient(step.node)) return [];
     const old = pathIn(before);
     const now = pathIn(after);
     if ((old === undefined) === (now === undefined)) return [];
-    return { step, path: (now ?? old)!, action: now === undefined ? 'loses' : 'stores', value: wanted };
+    const removal = hasBooted ? 'loses' : 'removes';
+    return [{ step, path: (now ?? old)!, action: now === undefined ? removal : 'stores', value: wanted }];
   });
+  return withoutRequests(steps, moves);
+}
+
+/** Omits the copies that a node only held until it replied to the node that sent them, as a proxy does. */
+function withoutRequests({ all, narration: { fates } }: Steps, moves: readonly Move[]): Move[] {
+  const held = moves.flatMap((store, at) => {
+    const { node, event } = store.step;
+    const next = moves.slice(at + 1).find(({ step }) => step.node === node);
+    if (next?.action !== 'removes') return [];
+    const isReply = (step: StepFact): boolean =>
+      step.node === node &&
+      step.at.eventIndex >= event.index &&
+      fates.sentBy(step.at.eventIndex).some(({ line }) => line.to === event.header.from);
+    return all.find(isReply) === next.step ? [store, next] : [];
+  });
+  return moves.filter((move) => !held.includes(move));
 }
 
 /** Returns the event that stored or lost a value, followed by earlier changes to the same state path. */

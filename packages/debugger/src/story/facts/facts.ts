@@ -134,7 +134,7 @@ export interface Trail {
   readonly message?: SentMessage;
 }
 
-type Action = 'stores' | 'confirms' | 'loses' | 'overwrites' | 'puts another entry at the index of';
+type Action = 'stores' | 'confirms' | 'loses' | 'removes' | 'overwrites' | 'puts another entry at the index of';
 
 export const essential = (step: StepFact): Trail => ({ facts: [step], origin: step.at.eventIndex, isEssential: true });
 export const toTrail = (facts: Series): Trail => ({ facts });
@@ -184,9 +184,10 @@ export function placeOf(call: RunCall): string {
   return textAt('', ownPlaceOf(call));
 }
 
-/** Returns the time to show in the report: a call's arrival if it arrived quickly, and otherwise its start. */
-export function momentOf({ at, arrival }: FactBase & Partial<Pick<CallFact, 'arrival'>>): Moment {
-  return arrival !== undefined && arrival.atMicros - at.atMicros < SLOW_MICROS ? arrival : at;
+/** Returns the time to show in the report: a call's arrival if it arrived quickly and in time, or else its start. */
+export function momentOf({ at, arrival, end }: FactBase & Partial<Pick<CallFact, 'arrival' | 'end'>>): Moment {
+  if (arrival === undefined || arrival.eventIndex > (end?.eventIndex ?? Infinity)) return at;
+  return arrival.atMicros - at.atMicros < SLOW_MICROS ? arrival : at;
 }
 
 export function isNetworkCall(fact: Fact): fact is CallFact {

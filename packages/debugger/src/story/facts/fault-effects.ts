@@ -89,7 +89,7 @@ export class FaultEffects {
     if (known.length > 0 || isIntended) return known;
     const affects = (family?: Family): boolean =>
       family !== 'clocks' && (family === 'disks') === (call.file !== undefined);
-    return this.#lastInWay([call.node, call.target], at.atMicros, last.eventIndex, affects);
+    return this.#inWay([call.node, call.target], at.atMicros, last.eventIndex, affects).slice(-1);
   }
 
   /** Returns the faults that hit a node's messages or disk in a range of events, newest first. */
@@ -102,7 +102,8 @@ export class FaultEffects {
   causeOfLoss({ line, drop }: SentMessage): Fact[] {
     const { reason } = drop!.data as { readonly reason: string };
     const { atMicros, i } = drop!;
-    if (reason === 'cut') return this.#lastInWay([line.from!, line.to!], atMicros, i, (each) => each === 'partitions');
+    if (reason === 'cut')
+      return this.#inWay([line.from!, line.to!], atMicros, i, (each) => each === 'partitions').slice(-1);
     const outage = this.outages.find(({ node, from, to }) => node === line.to && from <= i && i <= to);
     return reason === 'down' ? (outage?.facts.slice(0, 1) ?? []) : [];
   }
@@ -111,18 +112,29 @@ export class FaultEffects {
   around({ node, at, event: { cause, header, accesses } }: StepFact): Fact[] {
     const usesDisk = accesses === undefined || accesses.diskReads.size + accesses.diskWrites.size > 0;
     const nodes = header.kind === 'message' ? [node, header.from!] : [node];
-    return this.#lastInWay(nodes, (cause ?? at).atMicros, at.eventIndex, (family) => family !== 'disks' || usesDisk);
+    return this.#inWay(nodes, (cause ?? at).atMicros, at.eventIndex, (family) => family !== 'disks' || usesDisk).slice(
+      -1,
+    );
   }
 
-  /** Returns the last planned fault that affected `nodes` or their link between `fromMicros` and event `lastIndex`. */
-  #lastInWay(
+  /** Returns the fault that stopped `peer` or cut it off for most of the time between its last message and a step. */
+  silencing(peer: string, sinceMicros: Micros, { node, at }: StepFact): Fact[] {
+    const stops = (family?: Family): boolean => family === 'processes' || family === 'partitions';
+    const coversMost = (fault: FaultFact): boolean =>
+      Math.min(untilOf(fault), at.atMicros) - Math.max(fault.at.atMicros, sinceMicros) >
+      (at.atMicros - sinceMicros) / 2;
+    return this.#inWay([peer, node], sinceMicros, at.eventIndex, stops).filter(coversMost).slice(-1);
+  }
+
+  /** Returns the planned faults that affected `nodes` or their link between `fromMicros` and event `lastIndex`. */
+  #inWay(
     nodes: readonly string[],
     fromMicros: Micros,
     lastIndex: number,
     affects: (family?: Family) => boolean,
-  ): Fact[] {
+  ): FaultFact[] {
     const [from, to] = nodes.map((name) => this.#run.nodeNames.indexOf(name));
-    const inWay = this.#faults.filter((fact) => {
+    return this.#faults.filter((fact) => {
       const { fault, targets, at } = fact;
       if (fault.type !== 'planned' || at.eventIndex > lastIndex || untilOf(fact) <= fromMicros) return false;
       const { family, cuts } = definitionOf(fact) ?? {};
@@ -131,7 +143,6 @@ export class FaultEffects {
         return targets.length === 0 || nodes.some((node) => targets.includes(node));
       return cuts!(fault.plan, { from: from!, to }) || cuts!(fault.plan, { from: to, to: from! });
     });
-    return inWay.slice(-1);
   }
 }
 

@@ -49,7 +49,8 @@ function contentOf(fact: Fact): unknown {
   }
 }
 
-/** Strips a fault's numbers, so that faults of one kind match regardless of their duration or strength. */
+/** Strips a fault's numbers, so that faults of one kind match only if their lengths are within a factor of 3.2. */
 function withoutAmounts(fault: Fault): unknown {
-  return Object.values(fault).map((value) => (typeof value === 'number' ? value < 0 : value));
+  const magnitude = 'until' in fault && Math.floor(Math.log10((fault.until ?? Infinity) - fault.at) * 2);
+  return [magnitude, Object.values(fault).map((value) => (typeof value === 'number' ? value < 0 : value))];
 }

@@ -1,13 +1,13 @@
 /** Builds a dependency graph of steps. A step is one handler call or boot on a node. */
 import { addToGroup } from '@barksim/checkers/internal';
-import { kindOfLine } from '@barksim/sim-core';
+import { kindOfLine, type Micros } from '@barksim/sim-core';
 import { findCheckedValues, type StatePath } from '@barksim/sim-core/internal';
 import type { SentMessage } from '../../model/message-fates.ts';
 import type { Narration } from '../../model/narration.ts';
 import type { ReplayedEvent } from '../../model/replayed-events.ts';
 import type { RunModel } from '../../model/run-model.ts';
 import { operationsEndedBy } from '../../model/trace-facts.ts';
-import { changedFields, growthOf, valueAt, ValueHistory } from '../../model/value-history.ts';
+import { changedFields, growthOf, ValueHistory } from '../../model/value-history.ts';
 import { formatPath } from '../../rendering/paths.ts';
 import { isSameValue, isWorthShowing } from '../../rendering/short-texts.ts';
 import { partsOf } from '../../rendering/short-values.ts';
@@ -136,15 +136,6 @@ export class Steps {
   /** Whether a node is a test client: it records operations in the history, and doesn't `expose` any state. */
   isClient(node: string): boolean {
     return this.narration.clients.has(node) && !this.#exposing.has(node);
-  }
-
-  /** If this step is a restart that rolled a value back, returns the last step that had changed the value. */
-  findUndone({ node, at, change }: StepFact, path: StatePath): StepFact[] {
-    const writers = this.changesOf(node, path, at.eventIndex).facts as StepFact[];
-    const restored = valueAt(change.after, path);
-    const isUndone =
-      restored === undefined || writers.some((each) => isSameValue(valueAt(each.change.before, path), restored));
-    return change.hasBooted && isUndone ? writers.slice(0, 1) : [];
   }
 
   causesOf(step: StepFact): Trail[] {
@@ -276,6 +267,13 @@ export class Steps {
       ({ line, drop, arrivals }) =>
         line.from === node && drop && arrivals.length === 0 && !this.model.nodes.isRoutine(line),
     );
+  }
+
+  /** For a timer, returns when its node last heard from each peer. */
+  lastHeardBy({ node, at, event }: StepFact): Map<string, Micros> {
+    const earlier = event.header.kind === 'timer' ? this.all.filter((step) => step.at.order < at.order) : [];
+    const arrivals = earlier.filter((step) => step.node === node && step.event.header.kind === 'message');
+    return new Map(arrivals.map((step) => [step.event.header.from!, step.at.atMicros]));
   }
 
   /**

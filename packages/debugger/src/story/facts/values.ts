@@ -45,7 +45,8 @@ export function valuesBegunBy(fact: CallFact, facts: readonly Fact[]): string[] 
   );
 }
 
-function has(text: string, value: string): boolean {
+/** Whether `value` appears in the text as a whole word. */
+export function has(text: string, value: string): boolean {
   return text.includes(value) && wordsIn(text).includes(value);
 }
 

@@ -1,11 +1,20 @@
-/** Shows which handler threw an exception. */
-import { NO_EXCEPTION, type ReportedViolation } from '@barksim/sim-core';
-import { withRemark } from '../../model/run-event.ts';
+/** Shows which handler threw an exception, and what the nodes printed if they failed at once. */
+import { NO_EXCEPTION, type ReportedViolation, type Timeline } from '@barksim/sim-core';
+import { withRemark, type PlacedSentence } from '../../model/run-event.ts';
 import { firstLineOf } from '../../model/trace-facts.ts';
 import type { ComposedStory } from '../compose-story.ts';
 import { excerpt } from '../facts/excerpts.ts';
 
 const ERROR_WIDTH = 100;
+const MAX_BOOT_LINES = 12;
+
+/** Returns the last output of a run that failed during its first boot, and so has no events to choose from. */
+export function describeBootOutput(timeline: Timeline): PlacedSentence[] {
+  const notes = timeline.eventAt(0).lines.filter(({ kind, type }) => kind === 'note' && type !== 'detail');
+  return notes
+    .slice(-MAX_BOOT_LINES)
+    .map(({ node, data }) => ({ eventIndex: 0, atMicros: 0, text: `${node}: ${firstLineOf(String(data))}` }));
+}
 
 /**
  * Appends "throws …" to the story line for the handler that threw. A node's first boot has no story line, so one is

@@ -13,6 +13,7 @@ export interface OrderedLine extends EventSentence {
 
 const TITLE_WIDTH = 110;
 const BODY_WIDTH = 100;
+const SHORT_BODY_WIDTH = 32;
 
 export interface CallContext {
   /** When the call first appears in the story. */
@@ -33,6 +34,10 @@ export function callLines(fact: CallFact, context: CallContext): OrderedLine[] {
   const { call, arrival, end } = fact;
   const { node, target } = call;
   const request = describeRequest(call, wanted) + placeOf(call);
+  const abbreviations = [call.request.body, call.end?.reply?.body ?? ''].map((body) => ({
+    long: excerpt(body, BODY_WIDTH, wanted),
+    short: excerpt(body, SHORT_BODY_WIDTH, wanted),
+  }));
   const lineOf = (moment: Moment, text: string, notes: readonly string[] = []): OrderedLine => ({
     at: moment,
     text,
@@ -40,6 +45,7 @@ export function callLines(fact: CallFact, context: CallContext): OrderedLine[] {
     call: call.id,
     place: ownPlaceOf(call),
     mentions: context.mentions,
+    abbreviations: abbreviations.filter(({ long, short }) => long !== short && text.includes(long)),
   });
   if (call.isPushed === true) return [lineOf(at, request, remarks)];
   const name = `${describeTitle(call, wanted)} (#${at.eventIndex})`;

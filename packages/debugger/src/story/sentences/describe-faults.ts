@@ -2,11 +2,14 @@
  * Writes a failure report's extra lines about faults. They list the faults that hit individual messages, say when all
  * faults ended, and name the faults that the report leaves out.
  */
-import type { Intervention, TimelineEvent } from '@barksim/sim-core';
+import { formatMicros, type Intervention, type TimelineEvent } from '@barksim/sim-core';
 import { faultKindOf } from '../../branches/change.ts';
+import type { Narration } from '../../model/narration.ts';
 import type { EventSentence, PlacedSentence } from '../../model/run-event.ts';
+import type { RunNodes } from '../../model/run-nodes.ts';
 import { isFault, type Fact, type Series } from '../facts/facts.ts';
 import { patternOf } from '../facts/repeats.ts';
+import { describePlanned } from './outage-lines.ts';
 
 /**
  * How many targets to list for one action, such as the messages hit by `drop`. A shrunk run stays within this limit,
@@ -37,6 +40,7 @@ export function describeInterventions(
       ...(last !== first && { remarks: [`the last message is lost at #${last!.index}`] }),
       text: `Fault (${kind}): ${names.slice(0, MAX_INTERVENTIONS).join('; ')}${more}`,
       isFault: true,
+      isWhole: true,
     };
   });
 }
@@ -54,6 +58,17 @@ function ordinal(digits: string): string {
   return digits + ((digits.at(-2) !== '1' && ['st', 'nd', 'rd'][Number(digits.at(-1)) - 1]) || 'th');
 }
 
+/** Lists the faults that started before the oldest event that the story covers. */
+export function describeEarlierFaults(nodes: RunNodes, { events: [first], ending }: Narration): PlacedSentence[] {
+  if (first === undefined || first.index <= 1) return [];
+  const earlier = ending.faults.filter(({ fault, status }) => fault.at < first.atMicros && status !== 'not fired');
+  return earlier.map(({ fault }) => {
+    const sentence = describePlanned(fault, nodes.targetsOf(fault), nodes.names, nodes.definitionOf(fault));
+    const text = `Earlier, at ${formatMicros(fault.at)}: ${sentence.text}`;
+    return { ...sentence, eventIndex: first.index, atMicros: first.atMicros, text, isFault: true };
+  });
+}
+
 /** Reports when a liveness check ended all faults on some nodes, overriding the faults' planned end times. */
 export function describeHealing(events: readonly TimelineEvent[]): PlacedSentence[] {
   const healing = events.find(({ header }) => header.type === 'core-healed');
@@ -64,12 +79,11 @@ export function describeHealing(events: readonly TimelineEvent[]): PlacedSentenc
 }
 
 /** Lists the kinds of faults that the story omits, because a fault can matter even if no causal link was found. */
-export function describeOtherFaults(facts: Series, chain: ReadonlySet<Fact>, isShrunk: boolean): EventSentence[] {
+export function describeOtherFaults(facts: Series, chain: ReadonlySet<Fact>): EventSentence[] {
   const shown = new Set([...chain].map(patternOf));
   const others = facts.filter(isFault).filter((fact) => !shown.has(patternOf(fact)));
   const kinds = others.map(({ fault }) => (fault.type === 'planned' ? fault.plan.kind : fault.type));
   if (kinds.length === 0) return [];
   const count = `${kinds.length} more ${kinds.length === 1 ? 'fault is' : 'faults are'}`;
-  const advice = isShrunk ? '' : '; shrinking shows which faults matter';
-  return [{ text: `${count} not shown (${[...new Set(kinds)].join(', ')})${advice}` }];
+  return [{ text: `${count} not shown (${[...new Set(kinds)].join(', ')}); shrinking shows which faults matter` }];
 }

@@ -25,8 +25,11 @@ const OUTAGES: Partial<Record<Fault['kind'], readonly [string, string]>> = {
 };
 
 export function faultSentence({ node, fault, targets }: FaultFact, nodeNames: readonly string[]): EventSentence {
-  if (fault.type === 'planned')
-    return { ...describePlanned(fault.plan, targets, nodeNames, fault.definition), isFault: true };
+  if (fault.type === 'planned') {
+    const { text, remarks = [] } = describePlanned(fault.plan, targets, nodeNames, fault.definition);
+    // A fault's last parameters matter the least.
+    return { text, remarks, abbreviations: remarks.toReversed().map((long) => ({ long, short: '' })), isFault: true };
+  }
   if (fault.type === 'dead-connection') {
     const death = `a connection from ${node} to ${fault.target} dies without an error`;
     const advice = 'Only a heartbeat or timeout that closes it can fix this';
@@ -35,7 +38,7 @@ export function faultSentence({ node, fault, targets }: FaultFact, nodeNames: re
   return { text: callFaultInWords(node, fault), isFault: true };
 }
 
-function describePlanned(
+export function describePlanned(
   fault: Fault,
   targets: readonly string[],
   nodeNames: readonly string[],

@@ -1,14 +1,12 @@
 /** Describes a handler call: what the node did, which messages it sent, and what happened to them. */
 import type { SentMessage } from '../../model/message-fates.ts';
 import { withRemark, type EventSentence } from '../../model/run-event.ts';
-import { listMessages } from '../../model/run-nodes.ts';
+import { byImportance } from '../../model/short-sentences.ts';
 import { ownState } from '../../model/state-fields.ts';
 import { describeValue } from '../../rendering/short-values.ts';
 import { followedBy, type StepFact, type Trail } from '../facts/facts.ts';
 import type { Steps } from '../facts/steps.ts';
 import type { OrderedLine } from './call-lines.ts';
-
-type StepSentence = EventSentence & { readonly importance?: number };
 
 /** Describes a handler call for the report. `trails` says which of its values and messages matter to the violation. */
 export function stepLines(step: StepFact, trails: readonly Trail[], steps: Steps): OrderedLine[] {
@@ -26,7 +24,7 @@ export function stepLines(step: StepFact, trails: readonly Trail[], steps: Steps
     ...(broken === undefined ? [] : [`breaks the rule ${broken.rule}`]),
   ];
   const sentences = describeStep(step, trails, steps);
-  const [main] = sentences.toSorted((a, b) => (b.importance ?? 0) - (a.importance ?? 0));
+  const [main] = byImportance(sentences);
   return sentences.map((each) => ({ ...(each === main ? remarks.reduce(withRemark, each) : each), at }));
 }
 
@@ -34,7 +32,7 @@ export function stepLines(step: StepFact, trails: readonly Trail[], steps: Steps
  * Returns the sentences that describe a handler call, such as a protocol step, a logged note or a client operation. If
  * there are none, describes what the handler changed and sent.
  */
-function describeStep(step: StepFact, trails: readonly Trail[], steps: Steps): readonly StepSentence[] {
+function describeStep(step: StepFact, trails: readonly Trail[], steps: Steps): readonly EventSentence[] {
   const { node, change, sentences } = step;
   const { index, header, accesses } = step.event;
   const { fates, texts, clients, ending } = steps.narration;
@@ -48,28 +46,32 @@ function describeStep(step: StepFact, trails: readonly Trail[], steps: Steps): r
       isHeld && arrivals.length === 0 && !drop && !steps.model.nodes.isRoutine(line),
   );
   const delivered = sent.filter((message) => !lost.includes(message) && !held.includes(message));
-  const list = (prefix: string, messages: readonly SentMessage[]): string[] => {
+  const list = (prefix: string, messages: readonly SentMessage[]) => {
     const lines = messages.map(({ line }) => line);
-    return lines.length === 0 ? [] : [`${prefix} ${listMessages(lines, (line) => texts.nameMessage(line))}`];
+    const describe = (detail?: 'name'): string => ending.mask(`${prefix} ${texts.listMessages(lines, detail)}`);
+    return lines.length === 0 ? [] : [{ long: describe(), short: describe('name') }];
   };
   const missing = [...list('lost in transit:', lost), ...list('held in transit:', held)];
-  const remarks = ending.mask([fates.describeArrival(index), ...missing].filter(Boolean));
+  const remarks = [fates.describeArrival(index), ...missing.map(({ long }) => long)].filter(Boolean);
   const [first, ...rest] = sentences.filter(({ isPlain }) => isPlain !== true);
   if (first !== undefined) {
     // Don't list sent messages if a narrator chose what to mention, or if an operation already implies its request.
     const isSaid = first.isNarrated === true || sentences.some(({ startOf }) => startOf !== undefined);
     const notable = delivered.filter(({ line }) => !isSaid && !steps.model.nodes.isRoutine(line));
-    return [{ ...first, remarks: [...ending.mask(list('sends', notable)), ...remarks] }, ...rest];
+    const sends = list('sends', notable);
+    const abbreviations = [...sends, ...missing];
+    return [{ ...first, remarks: [...sends.map(({ long }) => long), ...remarks], abbreviations }, ...rest];
   }
   const hasOwnState = accesses !== undefined || ownState(change.after) !== change.after;
   // If a client's operations are narrated, its state changes are just bookkeeping.
   const isNarratedClient = clients.has(node) && steps.model.nodes.narratorOf(node).operation !== undefined;
-  const text = texts.describeHandling({
+  const handling = texts.describeHandling({
     change: hasOwnState && !isNarratedClient ? change : { ...change, before: change.after },
     header,
     sent: delivered.map(({ line }) => line),
     diskWrites: accesses?.diskWrites,
     followed: followedBy(trails),
   });
-  return [{ node, text: ending.mask(text), remarks }];
+  const { text, abbreviations = [] } = ending.mask(handling);
+  return [{ node, text, remarks, abbreviations: [...missing, ...abbreviations] }];
 }

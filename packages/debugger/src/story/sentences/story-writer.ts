@@ -180,17 +180,22 @@ export class StoryWriter {
     const changes = shown.flatMap(tablesOf).filter(({ action }) => action === 'change');
     const columns = [...queriedNamesOf(this.#run.violation), ...changes.flatMap(({ given }) => given)];
     const isOwn = (other: Fact): boolean => number !== undefined && transactionOf(other) === transactionOf(fact);
+    const executed = `executed at #${fact.at.eventIndex}`;
     const leftOut = shown.find(isOwn) === fact ? this.#run.facts.filter(isOwn).length - shown.filter(isOwn).length : 0;
     return {
       text: `${node}: ${firstLineOf(describeSessionFact(step, columns))}${sentAs === undefined ? '' : placeOf(sentAs)}`,
       remarks: [
         ...(step.type === 'statement' && step.tookMicros > 0 ? [`after ${formatDuration(step.tookMicros)}`] : []),
-        ...(this.#whenOf(fact) === fact.at ? [] : [`executed at #${fact.at.eventIndex}`]),
+        ...(this.#whenOf(fact) === fact.at ? [] : [executed]),
         ...(leftOut > 0 ? [`${counted(leftOut, 'statement')} omitted`] : []),
         ...this.#remarksOf(fact),
       ],
       ...(number !== undefined && {
         transaction: { name: nameSession(step.session), number, waits: step.type === 'lock-wait' },
+        abbreviations: [
+          { long: nameSession(step.session), short: `transaction ${number}` },
+          { long: executed, short: '' },
+        ],
       }),
       ...(sentAs && { call: sentAs.id, place: ownPlaceOf(sentAs) }),
     };
