@@ -94,6 +94,15 @@ describe('the grid', () => {
     }
   });
 
+  it.each([
+    [['lock', 'start', 'commit'], 'lock null, start 1, commit 2'],
+    [['', '', ''], '[null, 1, 2]'],
+  ])('says what the values in a cell are, if their names are %j', (names, label) => {
+    const parts = ['null', '1', '2'].map((text, at) => ({ name: names[at]!, text, isString: false }));
+    const content = contentAt([{ since: 0, key: 'x', value: { text: '[null, 1, 2]', parts } }], 1);
+    expect(arrangeEntries([content])).toMatchObject([{ cells: [{ label }] }]);
+  });
+
   it('folds long logs, and labels their first conflict with the part that differs', () => {
     const logOf = (lastBallot: string) =>
       Array.from({ length: 500 }, (_, key) => {

@@ -64,9 +64,9 @@ describe('the event list', () => {
         "b",
         "#11 0.110000s a crashes",
         "+3 3 timer",
-        "#15 0.150000s Look here a, a.js:3",
+        "#15 0.150000s Look here step 15",
         "+2 2 timer",
-        "#18 0.180000s b repeats #13 Violation: two leaders",
+        "#18 0.180000s Violation b repeats #13",
         "+1 1 timer",
       ]
     `);
@@ -79,9 +79,9 @@ describe('the event list', () => {
         ),
     ).toMatchInlineSnapshot(`
       [
-        "event fault; top: 0px; height: 31px; padding-left: 472px",
-        "event minor marked; top: 44px; height: 31px; padding-left: 472px",
-        "event violation; top: 88px; height: 54px; padding-left: 472px",
+        "event fault; top: 0px; height: 25px; padding-left: 472px",
+        "event minor marked; top: 37px; height: 25px; padding-left: 472px",
+        "event violation; top: 74px; height: 25px; padding-left: 472px",
       ]
     `);
   });
@@ -105,7 +105,7 @@ describe('the event list', () => {
       await update(() => state.goTo(index));
       tops.push(list.scrollTop);
     }
-    expect(tops.map(Math.round)).toEqual([31, 86, 28]);
+    expect(tops.map(Math.round)).toEqual([37, 43, 21]);
   });
 });
 
@@ -128,7 +128,7 @@ describe('the event details', () => {
     expect(page.lines).toMatchInlineSnapshot(`
       [
         "step 15",
-        "Event 15 of 19 at 0.150000s: vote from b",
+        "Event 15 of 15 at 0.150000s: vote from b",
         "Output",
         "elected",
         "Changes in a",

@@ -1,7 +1,5 @@
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { layOutLanes } from '../src/page/lane-layout.ts';
-import { TextMeasure } from '../src/page/text-height.ts';
-import { recordingContext } from './support/canvas.ts';
 
 it('divides the width among timestamps, lanes and descriptions', () => {
   const layout = layOutLanes({ width: 1_000, height: 500, rem: 10 }, [20, 30], false);
@@ -34,16 +32,4 @@ it.each([
   const [width, count, nameWidth, isCompact, step, heads, headsHeight] = row;
   const layout = layOutLanes({ width, height: 500, rem: 10 }, Array(count).fill(nameWidth), isCompact);
   expect(layout).toMatchObject({ step, heads, headsHeight });
-});
-
-it.each([
-  ['four five5', 1],
-  ['five5 five5', 2],
-  ['a\nb', 2],
-  ['sixsix sixsix sixsix', 3],
-  ['x'.repeat(21), 3],
-])('wraps %j to %i lines at ten characters per line', (text, count) => {
-  vi.stubGlobal('document', { createElement: () => ({ getContext: () => recordingContext() }) });
-  onTestFinished(() => void vi.unstubAllGlobals());
-  expect(new TextMeasure('').countLines(text, 50)).toBe(count);
 });

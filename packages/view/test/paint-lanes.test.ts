@@ -22,7 +22,7 @@ function paint(events: Events, changes: RunChanges = {}, scene: Partial<LaneScen
 
 function rowsWithout(hidden?: number): LaneScene['rows'] {
   const isShown = runWith().events.map(({ index }) => index !== hidden);
-  return arrangeRows(isShown, () => 20, 20);
+  return arrangeRows(isShown, 20, 20);
 }
 
 const labelsIn = (shapes: string[]): string[] => shapes.filter((shape) => shape.includes(' text '));

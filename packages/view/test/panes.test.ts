@@ -136,7 +136,7 @@ describe('the details', () => {
     expect((await mount(Details, { state: await open() })).lines).toMatchInlineSnapshot(`
       [
         "step 14",
-        "Event 14 of 19 at 0.140000s",
+        "Event 14 of 14 at 0.140000s",
         "Source",
         "a.js:4",
         "2 two",

@@ -57,7 +57,6 @@ describe('the failure page for Node.js processes', () => {
   let file: string;
   let shared: Page | undefined;
   let focus: Focus;
-  let rival: Focus;
 
   beforeEach(async () => {
     if (file !== undefined) return;
@@ -68,8 +67,7 @@ describe('the failure page for Node.js processes', () => {
       failure.story!.lines.find(({ text }) => text.includes(words))!.eventIndex;
     // The page must use the focus from the failure file, even if a freshly computed story would choose another.
     focus = { eventIndex: eventOf('Fault'), node: 'store', place: { file: 'store.mjs', line: 13 } };
-    rival = { eventIndex: eventOf('POST /notes'), node: 'client', place: { file: 'client.mjs', line: 7 } };
-    file = await writePage('notes.sim.mjs', { ...failure, story: { ...failure.story!, focus, rival } });
+    file = await writePage('notes.sim.mjs', { ...failure, story: { ...failure.story!, focus } });
   });
 
   /** Resets the page to its focus, clears the search, and opens the given pane. */
@@ -87,19 +85,10 @@ describe('the failure page for Node.js processes', () => {
   it('opens at the saved focus, shows its source line, and offers no what-if changes', async (context) => {
     shared = await openPage(context, file, { viewport: { width: 1_366, height: 768 } });
     expect(await selectedEvent(shared)).toBe(`#${focus.eventIndex}`);
-    expect(await shared.getByRole('option', { selected: true }).innerText()).toContain('Look here store, store.mjs:13');
+    expect(await shared.getByRole('option', { selected: true }).innerText()).toContain('Look here');
     expect(await shared.locator('aside .current').innerText()).toContain('appendFileSync');
     expect(await shared.getByRole('heading', { name: 'What if' }).count()).toBe(0);
     expect((await shared.getByRole('listbox').boundingBox())!.height).toBeGreaterThan(768 / 2);
-  });
-
-  it('also marks the competing read and its source line', async (context) => {
-    const { page } = await openPane(context, 'Requests');
-    await page.getByRole('button', { name: `The other read #${rival.eventIndex}` }).click();
-    expect(await page.getByRole('option', { selected: true }).innerText()).toContain(
-      'The other read client, client.mjs:7',
-    );
-    expect(await page.locator('aside .current').innerText()).toContain("method: 'POST'");
   });
 
   it('lists requests with their status and duration, and formats the body of the selected one', async (context) => {

@@ -1,6 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import type { OverviewEvent, RunOverview } from '@barksim/debugger';
-import { arrangeRows, chooseEvents, describeGap, findLastAtMost, findOpening, type Level } from '../src/page/rows.ts';
+import {
+  arrangeRows,
+  chooseEvents,
+  describeGap,
+  findLastAtMost,
+  findOpening,
+  lineOf,
+  type Level,
+} from '../src/page/rows.ts';
 
 /** A run of eight events. Event 7 is the violation, and event 3 led to it through event 5. */
 const RUN: RunOverview = {
@@ -61,7 +69,7 @@ describe('the visible events', () => {
 
 describe('rows', () => {
   const isShown = chooseEvents(RUN, { level: 'story', query: '', opened: new Set() });
-  const rows = arrangeRows(isShown, (position) => 10 * position, 5);
+  const rows = arrangeRows(isShown, 20, 5);
 
   it('cover all events after the start, and are contiguous', () => {
     expect(rows.map(({ first, last, top }) => [first, last, top])).toEqual([
@@ -81,10 +89,24 @@ describe('rows', () => {
   });
 });
 
+it("a row's line starts with the main change, and is only abbreviated as far as necessary", () => {
+  const abbreviations = [
+    { long: ' {term: 4}', short: '' },
+    { long: ' of term 2', short: '' },
+  ];
+  const sentences = [
+    { node: 'n2', text: 'n2 records an ack', importance: 1 },
+    { node: 'n2', text: 'n2 handles ack {term: 4}: commits entry 2 of term 2', importance: 2, abbreviations },
+  ];
+  expect(lineOf(sentences, ({ length }) => length <= 45)).toBe(
+    'n2 handles ack: commits entry 2 of term 2; records an ack',
+  );
+});
+
 describe('the initial scroll position', () => {
   const rows = arrangeRows(
     Array.from({ length: 100 }, () => true),
-    () => 10,
+    10,
     5,
   );
   const inView = (positions: readonly number[]): number[] => {

@@ -97,7 +97,8 @@ describe('SQL', () => {
     const events = page.getByRole('listbox', { name: 'Events' });
     await page.getByRole('searchbox').press('Enter');
     expect(await events.getByRole('option', { selected: true }).innerText()).toContain('transaction');
-    const text = await events.innerText();
+    const rows = await events.locator('.event').all();
+    const text = (await Promise.all(rows.map((row) => row.getAttribute('title')))).join('\n');
     expect(text).toMatch(/transaction 3 from bank: .*balance \+ -10 where id = 1 -> 1 row/);
     expect(text).toMatch(/transaction 4 from bank: .*balance \+ -20 where id = 2 -> 1 row/);
     expect(text).toMatch(

@@ -58,6 +58,6 @@ it.each(['../other/secret.ts', 'src/../../secret.ts', '/home/secret.ts'])(
   'a focus cannot cause %s to be embedded in a page',
   (file) => {
     const at = (named: string) => ({ eventIndex: 1, node: 'n1', place: { file: named, line: 1 } });
-    expect(filesOfFocus({ lines: [], nodes: [], focus: at(file), rival: at('src/own.ts') })).toEqual(['src/own.ts']);
+    expect(filesOfFocus({ lines: [], nodes: [], focus: at(file) })).toEqual([]);
   },
 );

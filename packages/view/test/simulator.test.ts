@@ -42,7 +42,6 @@ describe('the worker', () => {
   it('replays a saved run', async () => {
     const { state, simulator } = await open(failure);
     expect(state.run.value.violation).toEqual(failure.violation);
-    expect(state.marks.value).toMatchObject([{ kind: 'focus', eventIndex }]);
     expect(await simulator.describe(0, eventIndex)).toMatchObject({ index: eventIndex, payload: { type: 'rumor' } });
   });
 

@@ -13,7 +13,7 @@ import {
 } from '@barksim/debugger';
 import { formatMicros, type Scenario, type Story, type StoryLine, type Timeline } from '@barksim/sim-core';
 import type { ShownRun } from '../page/page-content.ts';
-import { placesOf, timelineOf } from '../simulator/run-simulator.ts';
+import { timelineOf } from '../simulator/run-simulator.ts';
 import type { SavedRun } from '../simulator/simulator.ts';
 import { withShortBodies } from './cut-bodies.ts';
 import { withCallNames } from './name-calls.ts';
@@ -74,7 +74,7 @@ export function precomputeRun(
   return {
     precomputed: {
       run: withShortBodies(withCallNames(run)),
-      ...placesOf(story),
+      ...(story?.focus && { focus: story.focus }),
       details,
       ...(tables && { fields: { first, tables } }),
       places,

@@ -47,7 +47,7 @@ export function listPlaces({ activity, events, violation }: RunOverview): EventP
  * the working directory, except for the source of barksim's built-in protocols.
  */
 export function filesOfFocus(story: Story | undefined): string[] {
-  const files = [story?.focus, story?.rival].flatMap((focus) => focus?.place?.file ?? []);
+  const files = [story?.focus?.place?.file ?? []].flat();
   return files.filter((file) => isBuiltIn(file) || !(path.isAbsolute(file) || path.normalize(file).startsWith('..')));
 }
 

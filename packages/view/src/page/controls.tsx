@@ -48,6 +48,21 @@ export function replaceMatches(text: string, pattern: RegExp, draw: (match: stri
   return text.split(pattern).map((part, at) => (at % 2 === 0 ? part : draw(part)));
 }
 
+/** Renders text in which references such as `#12` are links to their events. */
+export function withEventLinks(text: string, goTo: (index: number) => void): ComponentChildren {
+  return replaceMatches(text, /(#\d+)/, (reference) => {
+    const follow = (click: MouseEvent): void => {
+      click.stopPropagation();
+      goTo(Number(reference.slice(1)));
+    };
+    return (
+      <span class="link" onClick={follow}>
+        {reference}
+      </span>
+    );
+  });
+}
+
 /** Renders text with the search terms highlighted. */
 export function Marked({ text, words }: { text: string; words: readonly string[] }): ComponentChildren {
   if (words.length === 0) return text;

@@ -1,8 +1,8 @@
 /** The side pane, which shows the selected event's state changes, causes and message, and the resulting node state. */
-import type { ComponentChildren, JSX } from 'preact';
-import type { OverviewEvent } from '@barksim/debugger';
+import type { JSX } from 'preact';
+import { describePosition, type OverviewEvent } from '@barksim/debugger';
 import { formatMicros } from '@barksim/sim-core';
-import { ListButton, replaceMatches, Titled } from './controls.tsx';
+import { ListButton, Titled, withEventLinks } from './controls.tsx';
 import { ViolationDetails } from './grids/violation-details.tsx';
 import { HandlerCode } from './handler/handler-code.tsx';
 import { textOf } from './rows.ts';
@@ -16,7 +16,7 @@ const MAX_ENTRIES = 200;
 
 export function Details({ state }: { state: PageState }): JSX.Element {
   const event = state.event.value;
-  const { events, violation } = state.run.value;
+  const { violation } = state.run.value;
   if (event === undefined) return <aside aria-label="Selected event" />;
   const isService = state.isService.value;
   const isLogViolation = state.hasLogs.value && violation?.eventIndex === event.index;
@@ -24,14 +24,14 @@ export function Details({ state }: { state: PageState }): JSX.Element {
   // An incidental file write rarely explains a log violation, so hide it unless the panes are open.
   const hidesCall = isLogViolation && selected?.file !== undefined && state.service.isFolded.value;
   const call = hidesCall ? undefined : selected;
-  const lastIndex = events.at(-1)!.index.toLocaleString('en');
-  const position = `Event ${event.index} of ${lastIndex} at ${formatMicros(event.atMicros)}`;
+  const position = `Event ${describePosition(event.index, state.tab.value.events)} at ${formatMicros(event.atMicros)}`;
+  const text = textOf(event, isService || state.level.value === 'story') || (violation?.seen ?? '');
   const printed = state.service.items.value.output.filter(({ eventIndex }) => eventIndex === event.index);
   const output = isService ? printed.map(({ text }) => text).join('\n') : (event.output ?? '');
   const internals = <Internals state={state} event={event} />;
   return (
     <aside aria-label="Selected event" tabIndex={0}>
-      <h2>{withWholeArrows(textOf(event, isService) || (violation?.seen ?? ''))}</h2>
+      <h2>{withEventLinks(text, (target) => state.goTo(target))}</h2>
       <p class="meta">{isService ? position : `${position}: ${nameEvent(event)}`}</p>
       <SourceExcerpt state={state} />
       {isLogViolation && <ViolationDetails state={state} />}
@@ -51,11 +51,6 @@ export function Details({ state }: { state: PageState }): JSX.Element {
       )}
     </aside>
   );
-}
-
-/** Prevents the browser from breaking a line in the middle of `->`. */
-function withWholeArrows(text: string): ComponentChildren {
-  return replaceMatches(text, /(->)/, (arrow) => <span class="word">{arrow}</span>);
 }
 
 /** Shows the event's low-level details, such as state changes, payload and disk contents. */

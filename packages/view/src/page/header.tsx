@@ -95,7 +95,7 @@ function RunControls({ state }: { state: PageState }): JSX.Element {
   const { violation } = state.run.value;
   const searchLabel = state.isService.value ? 'Find anything' : 'Find events';
   const jumps = [
-    ...state.marks.value,
+    ...state.marked.value.map((eventIndex) => ({ kind: 'focus', title: 'Look here', eventIndex })),
     ...(violation === null ? [] : [{ kind: 'violation', title: 'Violation', eventIndex: violation.eventIndex }]),
   ];
   return (

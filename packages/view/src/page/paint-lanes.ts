@@ -12,7 +12,7 @@ export interface LaneScene {
   readonly rows: readonly Row[];
   /** The selected event's position in `run.events`. */
   readonly selected: number;
-  /** Indexes of the events that are highlighted as the likely location of the bug. */
+  /** Indexes of the events that are highlighted as the report's `look at`. */
   readonly marked: readonly number[];
   readonly transactions: readonly TransactionLane[];
   /** Horizontal position of each lane. Node lanes come first, followed by transaction lanes. */

@@ -1,6 +1,15 @@
 /** Computes the event list's rows. Each row is either a visible event or a collapsed range of hidden events. */
 import { counted } from '@barksim/sim-core';
-import { inWords, type OverviewEvent, type RunCall, type RunOverview } from '@barksim/debugger';
+import {
+  abbreviate,
+  byImportance,
+  inWords,
+  joinSentences,
+  type EventSentence,
+  type OverviewEvent,
+  type RunCall,
+  type RunOverview,
+} from '@barksim/debugger';
 
 /** Which events to show: those that explain the violation (`story`), those plus their causes, or all of them. */
 export type Level = 'story' | 'causes' | 'all';
@@ -23,7 +32,7 @@ export interface Choice {
   readonly found?: ReadonlySet<number>;
   /** Positions of hidden events that the user has revealed. They are shown regardless of `level` and `query`. */
   readonly opened: ReadonlySet<number>;
-  /** Indexes of the events highlighted as the likely location of the bug. They are shown at every `level`. */
+  /** Indexes of the events highlighted as the report's `look at`. They are shown at every `level`. */
   readonly marked?: readonly number[];
 }
 
@@ -61,13 +70,21 @@ export function textOf({ sentences, story }: OverviewEvent, prefersStory = false
 }
 
 /**
- * Returns the text for an event's row. At the `story` level, this is the text from the failure report, unless only the
+ * Returns the sentences for an event's row. At the `story` level, these are from the failure report, unless only the
  * event's regular description matches the search.
  */
-export function rowTextOf(event: OverviewEvent, level: Level, words: readonly string[]): string {
-  const preferred = textOf(event, level === 'story');
-  const plain = textOf(event);
-  return containsAll(preferred, words) || !containsAll(plain, words) ? preferred : plain;
+export function rowSentencesOf(event: OverviewEvent, level: Level, words: readonly string[]): readonly EventSentence[] {
+  const isOnlyPlainMatch = !containsAll(textOf(event, true), words) && containsAll(textOf(event), words);
+  return (level === 'story' && !isOnlyPlainMatch ? event.story : undefined) ?? event.sentences;
+}
+
+/**
+ * Returns a row's single line. It starts with the most important sentence, abbreviated until its text `fits`. The
+ * remarks and the other sentences follow, and the style sheet clips whatever is too long.
+ */
+export function lineOf(sentences: readonly EventSentence[], fits: (text: string) => boolean): string {
+  const sorted = byImportance(sentences.map((sentence) => sentence.parts ?? sentence));
+  return joinSentences(sorted.map((sentence) => abbreviate(sentence, ({ text }) => fits(text))));
 }
 
 function contentOf(event: OverviewEvent): string {
@@ -89,11 +106,7 @@ export function containsAll(text: string, words: readonly string[]): boolean {
  * Lays out one row per visible event, and one per range of hidden events. If the first event (usually the start of the
  * run) is hidden, it isn't counted in any range.
  */
-export function arrangeRows(
-  isShown: readonly boolean[],
-  heightOf: (position: number) => number,
-  gapHeight: number,
-): readonly Row[] {
+export function arrangeRows(isShown: readonly boolean[], eventHeight: number, gapHeight: number): readonly Row[] {
   const rows: Row[] = [];
   let top = 0;
   const add = (first: number, last: number, isGap: boolean, height: number): void => {
@@ -102,7 +115,7 @@ export function arrangeRows(
   };
   for (let position = 0; position < isShown.length; position += 1) {
     if (isShown[position] === true) {
-      add(position, position, false, heightOf(position));
+      add(position, position, false, eventHeight);
       continue;
     }
     if (position === 0) continue;

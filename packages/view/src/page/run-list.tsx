@@ -1,10 +1,10 @@
 /** The scrolling event list, with one lane per node on the left and event descriptions on the right. */
 import { useComputed, useSignal, useSignalEffect, type ReadonlySignal } from '@preact/signals';
-import type { ComponentChildren, JSX } from 'preact';
+import type { JSX } from 'preact';
 import { useRef } from 'preact/hooks';
-import type { OverviewEvent, RunOverview } from '@barksim/debugger';
+import { inWords, type RunOverview } from '@barksim/debugger';
 import { formatMicros } from '@barksim/sim-core';
-import { replaceMatches } from './controls.tsx';
+import { withEventLinks } from './controls.tsx';
 import { classesOf } from './grids/node-table.tsx';
 import { layOutLanes, type LaneLayout } from './lane-layout.ts';
 import { paintLanes } from './paint-lanes.ts';
@@ -15,23 +15,24 @@ import {
   describeServiceGap,
   findLastAtMost,
   findOpening,
+  lineOf,
   listHeightOf,
-  rowTextOf,
+  rowSentencesOf,
   type Row,
 } from './rows.ts';
 import { isFault } from './service/activity.ts';
-import { nameOf } from './service/source.tsx';
-import type { Mark, PageState } from './state.ts';
-import { TextMeasure } from './text-height.ts';
+import type { PageState } from './state.ts';
+import { TextMeasure } from './text-measure.ts';
 import { listTransactionLanes, type TransactionLane } from './transaction-lanes.ts';
 import { useSize } from './use-size.ts';
 
 /** Sizes in rem. They must match the style sheet. */
 const TEXT = 0.82;
 const NAME = 0.8;
-const LINE = 1.15;
-const ROW_PADDING = 0.2;
-const GAP = 0.65;
+const ROW = 1.25;
+const GAP = 0.6;
+/** The width to leave for a label such as "Look here". */
+const BADGE = 5;
 const OVERSCAN_ROWS = 6;
 
 export function RunList({ state, palette }: { state: PageState; palette: ReadonlySignal<PageColors> }): JSX.Element {
@@ -44,7 +45,7 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
   const measures = useComputed(() => {
     const measure = (weight: number, rems: number): TextMeasure =>
       new TextMeasure(`${weight} ${size.value.rem * rems}px ${FONT}`);
-    return { text: measure(400, TEXT), violation: measure(600, TEXT), name: measure(650, NAME) };
+    return { text: measure(400, TEXT), name: measure(650, NAME) };
   });
   const transactions = useComputed(() => listTransactionLanes(state.run.value.events));
   const layout = useComputed(() => {
@@ -56,21 +57,7 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
     const preferred = storyNodes.map((name) => nodeNames.indexOf(name));
     return layOutLanes(size.value, nameWidths, state.isAboutCalls.value && !hasRoles, preferred);
   });
-  const rows = useComputed((): readonly Row[] => {
-    const { rem, room } = layout.value;
-    const { events, violation } = state.run.value;
-    const heightOf = (position: number): number => {
-      const event = events[position]!;
-      const end =
-        event.index === violation?.eventIndex
-          ? measures.value.violation.countLines(`Violation: ${violation.seen}`, room)
-          : 0;
-      const text = shownText(state, event);
-      const lines = (text === '' ? 0 : measures.value.text.countLines(text, room)) + marksOf(state, event).length + end;
-      return (lines * LINE + 2 * ROW_PADDING) * rem;
-    };
-    return arrangeRows(state.isShown.value, heightOf, GAP * rem);
-  });
+  const rows = useComputed(() => arrangeRows(state.isShown.value, ROW * size.value.rem, GAP * size.value.rem));
   const visible = useComputed(() => {
     const first = findLastAtMost(rows.value, scrollTop.value, ({ top }) => top);
     const last = findLastAtMost(rows.value, scrollTop.value + layout.value.height, ({ top }) => top);
@@ -85,7 +72,7 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
       run: state.run.value,
       rows: rows.value,
       selected: state.selected.value,
-      marked: state.marks.value.map(({ eventIndex }) => eventIndex),
+      marked: state.marked.value,
       transactions: transactions.value,
       lanes,
       laneWidths,
@@ -93,7 +80,7 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
       height,
       scrollTop: scrollTop.value,
       palette: palette.value,
-      anchor: (ROW_PADDING + LINE / 2) * rem,
+      anchor: (ROW / 2) * rem,
       hidesPackets: state.isService.value && state.level.value !== 'all',
       isAboutCalls: state.isAboutCalls.value,
       font: `${rem * 0.68}px ${FONT}`,
@@ -115,7 +102,7 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
       const isOpening = openedRun.current !== run;
       openedRun.current = run;
       if (isOpening) {
-        const wanted = [...state.marks.peek(), ...(run.violation === null ? [] : [run.violation])];
+        const wanted = [state.focus.peek() ?? [], run.violation ?? []].flat();
         const positions = wanted.map(({ eventIndex }) => eventIndex - run.events[0]!.index);
         element.scrollTop = findOpening(rows.peek(), [position, ...positions], height);
       } else if (row.top < element.scrollTop + margin) element.scrollTop = row.top - margin;
@@ -142,7 +129,9 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
       <div class="rows" style={pixels({ height: listHeightOf(rows.value, layout.value.height) })}>
         {visible.value.map((row) => {
           const ListRow = row.isGap ? GapRow : EventRow;
-          return <ListRow key={row.first} state={state} row={row} layout={layout.value} measures={measures.value} />;
+          return (
+            <ListRow key={row.first} state={state} row={row} layout={layout.value} measure={measures.value.text} />
+          );
         })}
       </div>
     </div>
@@ -155,23 +144,11 @@ function pixels(sizes: Readonly<Record<string, number>>): string {
     .join('; ');
 }
 
-function marksOf(state: PageState, { index }: OverviewEvent): Mark[] {
-  return state.marks.value.filter(({ eventIndex }) => eventIndex === index);
-}
-
-function shownText(state: PageState, event: OverviewEvent): string {
-  const level = state.level.value;
-  const words = state.words.value;
-  // "Look here" may point at the start of a call that the story only describes on arrival. Show just the marker.
-  const isOnlyMarked = level === 'story' && words.length === 0 && !event.story && marksOf(state, event).length > 0;
-  return isOnlyMarked ? '' : rowTextOf(event, level, words);
-}
-
 interface RowProps {
   readonly state: PageState;
   readonly row: Row;
   readonly layout: LaneLayout;
-  readonly measures: { readonly text: TextMeasure; readonly violation: TextMeasure };
+  readonly measure: TextMeasure;
 }
 
 function GapRow({ state, row, layout }: RowProps): JSX.Element {
@@ -191,35 +168,22 @@ function GapRow({ state, row, layout }: RowProps): JSX.Element {
   );
 }
 
-function EventRow({ state, row, layout: { textLeft, room }, measures }: RowProps): JSX.Element {
+function EventRow({ state, row, layout: { textLeft, room, rem }, measure }: RowProps): JSX.Element {
   const run = state.run.value;
   const event = run.events[row.first]!;
   const { index, atMicros, story } = event;
   const violation = index === run.violation?.eventIndex ? run.violation.seen : undefined;
-  const marks = marksOf(state, event);
+  const isMarked = state.marked.value.includes(index);
   const classes = classesOf({
     event: true,
     minor: event.isMinor && story === undefined,
     fault: isFault(event) || event.kind === 'heal',
-    marked: marks.length > 0,
+    marked: isMarked,
     violation: violation !== undefined,
   });
-  const linkTo = (reference: string): JSX.Element => {
-    const follow = (click: MouseEvent): void => {
-      click.stopPropagation();
-      state.goTo(Number(reference.slice(1)));
-    };
-    return (
-      <span class="link" onClick={follow}>
-        {reference}
-      </span>
-    );
-  };
-  // Wrap each word in a span. Otherwise the browser would break at hyphens and brackets, unlike `TextMeasure`.
-  const words = (sentences: string, measure: TextMeasure): ComponentChildren =>
-    replaceMatches(sentences, /([^ \n]+)/, (word) => (
-      <span class={measure.widthOf(word) > room ? 'broken' : 'word'}>{replaceMatches(word, /(#\d+)/, linkTo)}</span>
-    ));
+  const sentences = rowSentencesOf(event, state.level.value, state.words.value);
+  const width = room - (Number(isMarked) + (violation === undefined ? 0 : 1)) * BADGE * rem;
+  const line = lineOf(sentences, (text) => measure.widthOf(text) <= width);
   return (
     <div
       id={`event-${index}`}
@@ -227,19 +191,15 @@ function EventRow({ state, row, layout: { textLeft, room }, measures }: RowProps
       role="option"
       aria-selected={row.first === state.selected.value}
       style={pixels({ top: row.top, height: row.height, 'padding-left': textLeft })}
+      title={sentences.map(inWords).join('\n')}
       onClick={() => state.select(row.first)}
     >
       <small>
         <b>{`#${index}`}</b> {formatMicros(atMicros)}
       </small>
-      {marks.map(({ kind, title, node, handler, place }) => (
-        <em key={kind} class={`mark ${kind}`}>
-          <span>{title}</span>{' '}
-          {[node, place ? nameOf(place) : handler && `handler for ${handler}`].filter(Boolean).join(', ')}
-        </em>
-      ))}
-      {words(shownText(state, event), measures.text)}
-      {violation !== undefined && <strong>{words(`Violation: ${violation}`, measures.violation)}</strong>}
+      {isMarked && <em class="mark focus">{'Look here '}</em>}
+      {violation !== undefined && <em class="mark violated">{'Violation '}</em>}
+      {withEventLinks(line || (violation ?? ''), (target) => state.goTo(target))}
     </div>
   );
 }

@@ -26,12 +26,6 @@ export interface Tab {
   readonly sentence?: string;
 }
 
-/** An event that is highlighted as the likely location of the bug, or as the other side of a race. */
-export interface Mark extends Focus {
-  readonly kind: 'focus' | 'rival';
-  readonly title: string;
-}
-
 export class PageState {
   readonly tabs = signal<readonly Tab[]>([]);
   readonly activeTab = signal(0);
@@ -56,16 +50,14 @@ export class PageState {
   });
   /** Whether any node, either a state machine or a process, has a Raft-style term and log. */
   readonly hasLogs = computed(() => hasReplicas(this.run.value));
-  /** The events to highlight. Prefers those saved with the failure, since a browser can't look up source lines. */
-  readonly marks = computed((): Mark[] => {
+  /** The report's `look at` event. Prefers the saved one, since a browser can't look up source lines. */
+  readonly focus = computed((): Focus | undefined => {
     const { source, open, isBranch } = this.tab.value;
     const saved = isBranch ? undefined : source.saved.story;
-    const { focus, rival } = (open && saved?.focus ? saved : open) ?? {};
-    return [
-      ...(focus ? [{ ...focus, kind: 'focus', title: 'Look here' } as const] : []),
-      ...(rival ? [{ ...rival, kind: 'rival', title: 'The other read' } as const] : []),
-    ];
+    return open && (saved?.focus ?? open.focus);
   });
+  /** The events to highlight. */
+  readonly marked = computed(() => (this.focus.value === undefined ? [] : [this.focus.value.eventIndex]));
   /** Whether the page is laid out for a service's requests and queries, rather than for a protocol such as Raft. */
   readonly isAboutCalls = computed(() => this.isService.value && !this.hasLogs.value);
   readonly #found = computed(() => eventsOf(this.service.found.value));
@@ -75,7 +67,7 @@ export class PageState {
       query: this.query.value,
       found: this.#found.value,
       opened: this.opened.value,
-      marked: this.marks.value.map(({ eventIndex }) => eventIndex),
+      marked: this.marked.value,
     }),
   );
   readonly summary: string;
@@ -106,7 +98,7 @@ export class PageState {
     if (this.event.peek() === event) this.details.value = details;
   }
 
-  /** Opens a run at event `index`. Defaults to the bug's likely location, then the violation, then an early event. */
+  /** Opens a run at event `index`. Defaults to the report's `look at`, then the violation, then an early event. */
   async openTab(position: number, index?: number): Promise<void> {
     const tab = this.tabs.value[position]!;
     const result = tab.open ?? tab.different ?? (await this.#wait(this.#simulator.open(tab.source.saved)));
@@ -122,7 +114,7 @@ export class PageState {
       this.activeTab.value = position;
       this.opened.value = new Set();
       this.details.value = undefined;
-      const wanted = index ?? this.marks.value[0]?.eventIndex ?? open.run.violation?.eventIndex;
+      const wanted = index ?? this.focus.value?.eventIndex ?? open.run.violation?.eventIndex;
       const firstRow = this.isShown.value.indexOf(true, positionOf(open.run, findFirstHolding(open.run)));
       this.select(wanted === undefined ? Math.max(0, firstRow) : positionOf(open.run, wanted));
     });
@@ -230,7 +222,7 @@ export class PageState {
   }
 
   goToFocus(): void {
-    this.goTo(this.marks.value[0]?.eventIndex);
+    this.goTo((this.focus.value ?? this.run.value.violation)?.eventIndex);
   }
 
   goToViolation(): void {

@@ -11,14 +11,7 @@ import {
   type EventDetails,
   type RunFields,
 } from '@barksim/debugger';
-import {
-  failureFileName,
-  formatFailure,
-  Timeline,
-  type Scenario,
-  type Story,
-  type TimelineOptions,
-} from '@barksim/sim-core';
+import { failureFileName, formatFailure, Timeline, type Scenario, type TimelineOptions } from '@barksim/sim-core';
 import type {
   DifferentRun,
   FailureFile,
@@ -42,10 +35,6 @@ export function timelineOf(scenario: Scenario, { seed, plan, options }: SavedRun
     ...(bug !== null && { bug }),
     ...more,
   });
-}
-
-export function placesOf(story: Story | undefined): Pick<Story, 'focus' | 'rival'> {
-  return { ...(story?.focus && { focus: story.focus }), ...(story?.rival && { rival: story.rival }) };
 }
 
 class RunSimulator implements Simulator {
@@ -85,7 +74,7 @@ class RunSimulator implements Simulator {
     const story = model.violation && storyOf(model, origin);
     const { run, fields } = buildOverview(model, () => story?.lines);
     this.#open.push({ cursor, origin, fields });
-    return { id: this.#open.length - 1, run, ...placesOf(story) };
+    return { id: this.#open.length - 1, run, ...(story?.focus && { focus: story.focus }) };
   }
 
   describe(run: number, event: number): EventDetails {

@@ -19,8 +19,8 @@ export interface Simulator {
   save(run: number): FailureFile;
 }
 
-/** A run that is ready to display, along with the likely location of its bug. */
-export interface OpenRun extends Pick<Story, 'focus' | 'rival'> {
+/** A run that is ready to display, along with its report's `look at` event. */
+export interface OpenRun extends Pick<Story, 'focus'> {
   readonly id: number;
   readonly run: RunOverview;
 }

@@ -68,15 +68,18 @@ function labelOf(entry: FieldValue, column: readonly (FieldValue | undefined)[])
   const words = wordsOf(entry);
   const twin = column.find((other) => other !== undefined && other.text !== entry.text && wordsOf(other) === words);
   const part = twin && entry.parts?.find(({ text }, at) => text !== twin.parts?.[at]?.text);
-  return part === undefined ? words : `${part.name} ${part.text}: ${words}`;
+  return part === undefined ? words : `${part.name} ${part.text}: ${words}`.trimStart();
 }
 
-/** Summarizes an entry as a few of its values, as in `put x a`. Prefers short strings, which are self-explanatory. */
-function wordsOf({ parts = [] }: FieldValue): string {
+/**
+ * Summarizes an entry as a few of its values. Prefers short strings, which are self-explanatory, as in `put x a`. Other
+ * values follow their names, as in `start 1, commit 2`.
+ */
+function wordsOf({ text: whole, parts = [] }: FieldValue): string {
   const short = parts.filter(({ text }) => text.length <= MAX_PART_LENGTH);
   const informative = short.filter(({ isString }) => isString || short.length <= MAX_LABEL_PARTS);
-  return (informative.length > 0 ? informative : parts)
-    .slice(0, MAX_LABEL_PARTS)
-    .map(({ text }) => text)
-    .join(' ');
+  const shown = (informative.length > 0 ? informative : parts).slice(0, MAX_LABEL_PARTS);
+  if (shown.every(({ isString }) => isString)) return shown.map(({ text }) => text).join(' ');
+  if (shown.some(({ name, isString }) => name === '' && !isString)) return whole;
+  return shown.map(({ name, text, isString }) => (isString ? text : `${name} ${text}`)).join(', ');
 }

@@ -5,7 +5,7 @@ import { useMemo, useRef } from 'preact/hooks';
 import { formatMicros } from '@barksim/sim-core';
 import { FONT } from '../palette.ts';
 import type { PageState } from '../state.ts';
-import { TextMeasure } from '../text-height.ts';
+import { TextMeasure } from '../text-measure.ts';
 import { useSize } from '../use-size.ts';
 import { chartAt, listBars, type OperationBar } from './chart.ts';
 

@@ -47,8 +47,8 @@ export class ServiceState {
     const event = this.#page.event.value;
     return event && this.callsInProgress.value.find((call) => isHitIn(event, call));
   });
-  readonly #markedPlace = computed(
-    () => this.#page.marks.value.find(({ eventIndex }) => eventIndex === this.#index.value)?.place,
+  readonly #markedPlace = computed(() =>
+    this.#page.marked.value.includes(this.#index.value!) ? this.#page.focus.value!.place : undefined,
   );
   /** The source location to show for the selected event. */
   readonly place = computed((): SourcePlace | undefined => {
