@@ -35,7 +35,6 @@ function failureWith(settings: object, plan: Partial<Plan> = {}): Failure {
     events: 1,
     simulatedMicros: 1,
     fingerprint: '0'.repeat(16),
-    lastEvents: [],
   };
 }
 

@@ -70,7 +70,7 @@ async function storyInAnyWords(scenario: Scenario): Promise<string> {
     const models = [new RunModel(new Timeline(scenario, '1', {})), new RunModel(timeline, violation)];
     return models.map((model) => storyOf(model).lines);
   });
-  const choiceOf = (lines: typeof usual) => lines!.map(({ text: _text, ...choice }) => choice);
+  const choiceOf = (lines: typeof usual) => lines!.map(({ text: _text, parts: _parts, ...choice }) => choice);
   expect(choiceOf(reworded)).toEqual(choiceOf(usual));
   return usual!.map(({ text }) => text).join('\n');
 }

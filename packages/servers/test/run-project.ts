@@ -61,7 +61,7 @@ export function reportFromRecordings(saved: Failure): Promise<string> {
     const { outcome, failure } = await callFromEventLoop(() => replayFailure(scenario, saved));
     expect(outcome).toBe('reproduced');
     const told = await callFromEventLoop(() => withStory(scenario, failure!));
-    return describeFailure(told, undefined).replaceAll(/\s+/g, ' ');
+    return describeFailure(told, undefined, { showsDetails: true }).replaceAll(/\s+/g, ' ');
   }, WITHOUT_SERVERS);
 }
 

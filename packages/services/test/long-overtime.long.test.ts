@@ -37,7 +37,6 @@ it("a campaign runs overtime only once, and its report and story show the full r
   expect(executedTicks).toBeLessThan(1.2 * events);
   expect(nondeterministic).toEqual([]);
   expect(failures[0]!.failure).toMatchObject({ events, fingerprint, violation: violations[0] });
-  expect(failures[0]!.failure!.lastEvents.at(-1)).toMatchObject({ kind: 'violation', type: 'never' });
 });
 
 it('the heartbeat shows which check is pending, without affecting the run', () => {

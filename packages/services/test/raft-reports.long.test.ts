@@ -17,7 +17,7 @@ async function run(...faults: object[]): Promise<string> {
   const text = await withinProject(testProject(), async () => {
     const scenario = (await loadScenarioFile(path.resolve(SCENARIO), process.cwd())).scenarios[0]!;
     const failure = await callFromEventLoop(() => withStory(scenario, failureOf(scenario, runSeed(scenario, '0'))!));
-    return describeFailure(failure, undefined);
+    return describeFailure(failure, undefined, { showsDetails: true });
   }).catch(String);
   return text.replaceAll(/\s+/g, ' ');
 }

@@ -11,7 +11,6 @@ export interface Protocol {
   readonly isSql?: boolean;
   /** Whether one connection can carry concurrent calls with interleaved replies. */
   readonly isMultiplexed?: boolean;
-  readonly timeoutAdvice?: string;
   /** The `Upgrade` header value that switches an HTTP connection to this protocol. */
   readonly upgrade?: string;
   /** Whether these are the first bytes that a client of this protocol sends. */

@@ -68,7 +68,7 @@ class PrintedHistory {
       return 'its previous operation to complete first. Give each thread its own "process" id';
     if (f === 'cas' && !Array.isArray(value)) return 'the old and the new value, as in "value":[3,5]';
     const values = f === 'cas' && Array.isArray(value) ? { expected: value[0], value: value[1] } : { value };
-    const fields = Object.entries({ f, key, ...values }).filter(([, each]) => each !== undefined);
+    const fields = Object.entries({ f, key, ...values, session: process }).filter(([, each]) => each !== undefined);
     const id = this.#host.history.invoke(Object.fromEntries(fields));
     this.#open.set(process, { id, f, atMicros: this.#host.monotonicMicros() });
     return undefined;

@@ -1,5 +1,6 @@
 /** Runs every ready-made client and check against the same broken servers, without faults. */
 import * as barksim from '@barksim/authoring';
+import { keyValue } from '@barksim/checkers';
 import { firstSeeds, runCampaign } from '@barksim/fuzzer';
 import { SECOND, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -13,6 +14,10 @@ import { scenarios as httpScenarios } from './http.sim.ts';
 type ScenarioFor = (behavior: string) => Scenario;
 
 const REQUESTS = ['get', 'put', 'read', 'write', 'cas', 'add', 'enqueue', 'dequeue', 'acquire', 'release', 'txn'];
+const TO_SERVER = {
+  request: (request: any, node: barksim.Node): [number, any] => [node.find('server'), request],
+  answers: { answer: (message: any) => message },
+};
 
 function stateMachines(type: DataType, clients: (options: any) => barksim.Program<any, any>, check: barksim.Check) {
   return (behavior: string): Scenario => {
@@ -23,10 +28,7 @@ function stateMachines(type: DataType, clients: (options: any) => barksim.Progra
     }
     const on = Object.fromEntries(REQUESTS.map((request) => [request, handle]));
     const server = barksim.program<any, any>({ start: () => startServer(type), on });
-    const client = clients({
-      request: (request: object, node: barksim.Node) => [node.find('server'), request],
-      answers: { answer: (message: object) => message },
-    });
+    const client = clients(TO_SERVER);
     const nodes = { server, client: [3, client] as const };
     return barksim.defineScenario({ name: 'clients', nodes, faults: [], duration: '500ms', checks: [check] });
   };
@@ -155,10 +157,7 @@ it.each<[string, string, Reply]>([
       },
     },
   });
-  const client = storeClients<any>({
-    request: (request, node) => [node.find('server'), request],
-    answers: { answer: (message) => message },
-  });
+  const client = storeClients<any>(TO_SERVER);
   const scenario = barksim.defineScenario({
     name: 'restarts',
     // Some runs only crash the bystander, or crash the server before it has any data.
@@ -167,5 +166,39 @@ it.each<[string, string, Reply]>([
     duration: '1s',
     checks: [linearizable()],
   });
-  expect(await judge(scenario, 60)).toBe(verdict);
+  for (const seedCount of [8, 60]) expect(await judge(scenario, seedCount)).toBe(verdict);
+});
+
+/** A client that alternates between `write` and reading the same key. */
+function alternating(write: (id: number) => { type: string; key: string; value: string }) {
+  const draw = (_random: unknown, id: number, _name: string, last: any): any =>
+    last === null || last.request.type === 'get' ? { id, ...write(id) } : { type: 'get', id, key: last.request.key };
+  return barksim.createClient<any, any>({ records: keyValue(), draw }, TO_SERVER);
+}
+
+/** `saves` says whether the store forgets its data (and refuses to read it), replies before the sync, or is correct. */
+function storeThat(saves: 'never' | 'late' | 'first') {
+  function handle(memory: any, { type, id, key, value }: any, from: number, node: barksim.Node): void {
+    const old = saves === 'never' ? memory[key] : node.disk.cell(key).read();
+    if (type !== 'get') memory[key] = type === 'put' ? value : `${old ?? ''}${value}`;
+    if (type !== 'get' && saves !== 'never') node.disk.cell(key).write(memory[key]);
+    const outcome = saves === 'never' && memory[key] === undefined ? 'refused' : 'ok';
+    node[saves === 'first' ? 'sendWhenDurable' : 'send'](from, { type: 'answer', id, result: old, outcome });
+  }
+  return barksim.program<any, any>({ start: () => ({}), on: { get: handle, put: handle, append: handle } });
+}
+
+const sameValue = alternating(() => ({ type: 'put', key: 'x', value: 'v' }));
+const appends = alternating((id) => ({ type: 'append', key: 'x', value: `${id},` }));
+const twoKeys = storeClients<any>({ ...TO_SERVER, keys: ['x', 'y'] });
+
+it.each([
+  ['is not tested', 'keeps nothing, if its client repeats one write', 'never', sameValue, linearizable()],
+  ['passes', 'is correct, if its client only appends', 'first', appends, linearizable()],
+  ['fails', 'replies before the sync, although clients overwrite the loss', 'late', twoKeys, noLostWrites()],
+  ['passes', 'is correct, with noLostWrites()', 'first', twoKeys, noLostWrites()],
+] as const)('a store %s if it %s', async (verdict, _behavior, saves, client, check) => {
+  const nodes = { server: storeThat(saves), client };
+  const scenario = barksim.defineScenario({ name: 'reads', nodes, faults: ['crash'], duration: '1s', checks: [check] });
+  expect(await judge(scenario, 40)).toBe(verdict);
 });

@@ -131,8 +131,8 @@ describe('a client', () => {
 
   it('records its invocations, and ignores other lines', () => {
     expect(historyOf(['{"type":"log"}', CAS, { ...READ, process: 2 }])).toStrictEqual([
-      ['invoke', { f: 'cas', key: 'k', expected: 3, value: 5 }],
-      ['invoke', { f: 'read' }],
+      ['invoke', { f: 'cas', key: 'k', expected: 3, value: 5, session: 1 }],
+      ['invoke', { f: 'read', session: 2 }],
     ]);
   });
 

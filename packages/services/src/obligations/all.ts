@@ -32,6 +32,7 @@ export function obligationsOf(clusterGroups: ReadonlyMap<string, string[]>, hasT
       findBrokenRoutes,
       findUnusedServer,
     ],
+    slow: [findUnfinished],
     ofRunWithFaults: findFailedRequests,
     ofCampaign: (tested) => [
       ...findIdleGroups(tested),

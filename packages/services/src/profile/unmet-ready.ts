@@ -1,7 +1,10 @@
 /** Rejects a `ready` condition that is never met. Faults wait for it, so no run would test anything. */
 import type { Cluster, ProfilingRun } from '@barksim/authoring/internal';
-import { ContractError } from '@barksim/sim-core';
+import { findMachine } from '@barksim/processes';
+import { ContractError, type NodeId, type WorldView } from '@barksim/sim-core';
+import { describeOutput } from '../watch/last-output.ts';
 import { describePorts } from '../watch/service-status.ts';
+import { watchedOf } from '../watch/watched-process.ts';
 import { progressOf } from '../workload/test-contract.ts';
 import { readyOf } from '../workload/test-options.ts';
 
@@ -19,8 +22,19 @@ export function refuseUnmetReady(run: ProfilingRun, cluster: Cluster): void {
   if (group === undefined || cluster.readyMadeGroups.includes(group) || readyOf(cluster, group) === undefined) return;
   const awaited = processes[name]?.waitsFor;
   const reason = awaited === undefined ? describePorts(run, name) : `${name} waits for ${awaited} (\`waitFor\`).`;
-  throw new ContractError(
-    `\`ready\` for ${group} is set to port ${port}, which never accepts connections, even without faults. ` +
-      `${reason} Set \`ready\` to the port that clients connect to`,
-  );
+  // The port can only be at fault if the program listens on another one.
+  const listens = (processes[name]?.ports.length ?? 0) > 0;
+  const problem = listens
+    ? `\`ready\` for ${group} is set to port ${port}, which never accepts connections, even without faults. ` +
+      `${reason} Set \`ready\` to the port that clients connect to`
+    : `${name} never opens its \`ready\` port ${port}, even without faults. ${reason}`;
+  throw new ContractError([problem, ...describeStart(run.view, names.indexOf(name))].join('\n  | '));
+}
+
+/** Returns a program's last output, followed by anything that may have kept it from starting. */
+function describeStart(view: WorldView, node: NodeId): string[] {
+  const guest = findMachine(view.stateOf(node))?.main;
+  if (guest === undefined) return [];
+  const watched = watchedOf(guest);
+  return [...watched.lastOutput.list().map(describeOutput), ...watched.listObstacles()].map((line) => guest.mask(line));
 }

@@ -13,6 +13,7 @@ import {
   describeCall,
   findWaitingCalls,
   isDead,
+  isStillAwaited,
   subjectOfWait,
 } from './stuck-calls.ts';
 import type { ProcessSuspicion, Surroundings } from './suspicion.ts';
@@ -108,7 +109,8 @@ function describeSilence(
   }
   const seen = `has not answered ${name} for ${formatMicros(waitedMicros)}${at(place)}. ${reason}`;
   const about = [...aboutRequest(name), ...(waiting === undefined ? [] : aboutCall(waiting))];
-  const cause = waiting && { rule: CALLS_END.rule, subject: subjectOfWait(waiting), isTraced: waiting === own };
+  const isTraced = own !== undefined && isStillAwaited(watched, own);
+  const cause = waiting && { rule: CALLS_END.rule, subject: subjectOfWait(watched, waiting), isTraced };
   return { subject: `does not answer ${route}`, seen, about, cause, sinceMicros: receivedMicros };
 }
 

@@ -108,7 +108,7 @@ function endRule(rule: Rule, expected: string, find: FindSuspicions): EndRule {
         .flatMap((watched) => (watched.options.isOn(rule) ? find(watched, surroundings) : []))
         // Ignore problems that began after the planned end, or new requests would keep the run going forever.
         .filter(({ sinceMicros }) => sinceMicros <= run.durationMicros + aheadMicros);
-      return suspicions.map(({ subject, seen, about, cause, sinceMicros, isWarning = false, isUndecided }) => ({
+      return suspicions.map(({ subject, seen, about, cause, sinceMicros, isWarning = false, ...timing }) => ({
         rule,
         expected,
         subject: `${group} ${subject}`,
@@ -117,9 +117,10 @@ function endRule(rule: Rule, expected: string, find: FindSuspicions): EndRule {
         cause: cause && { ...cause, subject: `${group} ${cause.subject}` },
         isWarning,
         node,
-        dueMicros: isWarning
-          ? run.durationMicros + (isUndecided === true ? Infinity : WARNING_MICROS)
-          : findDueMicros(guests, Math.max(sinceMicros, faultsEndMicros), run) - aheadMicros,
+        dueMicros:
+          isWarning && timing.awaitsTimers !== true
+            ? run.durationMicros + (timing.isUndecided === true ? Infinity : WARNING_MICROS)
+            : findDueMicros(guests, Math.max(sinceMicros, faultsEndMicros), run) - aheadMicros,
       }));
     },
   };

@@ -7,7 +7,7 @@ import {
   UNSETTLED_AWAIT,
   type Guest,
 } from '@barksim/processes';
-import { ALLOWED_ERROR, type RuleFinding } from '@barksim/sim-core';
+import { aboutThrow, ALLOWED_ERROR, type RuleFinding } from '@barksim/sim-core';
 import { inFile } from '../watch/places.ts';
 import type { WatchedProcess } from '../watch/watched-process.ts';
 import { reportAssertion } from './assertions.ts';
@@ -60,8 +60,12 @@ function reportFailure(watched: WatchedProcess): void {
     rule: isReported ? 'process/no-crash' : 'process/stays-up',
     expected: isReported ? `no error ends the process${advice}` : 'without faults, no error ends the process',
     ...description,
-    ...(watched.failsAtStart && { endsRun: 'immediately' }),
+    ...(watched.failsAtStart && {
+      seen: [description.seen, ...watched.listObstacles()].join('. '),
+      endsRun: 'immediately',
+    }),
     error: uncaught?.error,
+    about: aboutThrow(uncaught?.place),
   });
 }
 

@@ -42,7 +42,7 @@ export function aboutCall({ call }: WaitingCall): WaitingCallFact[] {
 
 export function adviseTimeout({ call: { protocol } }: WaitingCall): string {
   if (protocol.replies === 'status') return 'Give the call a timeout, such as `signal: AbortSignal.timeout(5_000)`';
-  return protocol.timeoutAdvice ?? 'Give the call a timeout that closes the connection, and then reconnect';
+  return 'Give the client a timeout that closes the connection';
 }
 
 export function isDead({ socket: { connection } }: WaitingCall, { isLost }: Surroundings): boolean {
@@ -79,30 +79,40 @@ function sinceOf({ call, socket }: WaitingCall): Micros {
 
 /** Describes a stuck call. Returns undefined for streams, and for messages that don't appear to get replies. */
 function describeWait(
-  { callHistory, clock }: WatchedProcess,
+  watched: WatchedProcess,
   waiting: WaitingCall,
   reason: string,
 ): Omit<ProcessSuspicion, 'sinceMicros'> | undefined {
+  const { callHistory, clock } = watched;
   const { call } = waiting;
   if (!needsReply(call) && !callHistory.getsReplies(call.kind)) return undefined;
-  // Only HTTP clients close the connection or stream when they abandon a call. For other clients, we have to guess
-  // whether the call timed out.
-  const isCertain = needsReply(call) && (call.protocol.replies === 'status' || !callHistory.hasTimedOut(call));
+  const isCertain = isStillAwaited(watched, waiting);
   // The program abandoned the call and closed its side of the connection.
   if (!isCertain && callHistory.hasTimedOut(call) && waiting.socket.connection!.hasEnded) return undefined;
   const waited = formatMicros(clock.eventMicros - sinceOf(waiting));
   return {
-    subject: subjectOfWait(waiting, isCertain),
+    subject: subjectOfWait(watched, waiting),
     seen: `has waited ${waited} for its call ${describeCall(waiting)}. ${reason}. ${adviseTimeout(waiting)}`,
     about: aboutCall(waiting),
-    isWarning: !isCertain,
+    // Most database clients have no timeout by default, so nearly every service would fail.
+    isWarning: !isCertain || call.protocol.replies === 'each',
+    awaitsTimers: isCertain,
   };
 }
 
-/** Returns the report title for a stuck call. Database calls share a title, since one client timeout fixes them all. */
-export function subjectOfWait({ call: { protocol, kind } }: WaitingCall, isCertain = true): string {
-  const awaited = protocol.replies === 'each' ? `its ${protocol.name} server` : kind;
-  return `${isCertain ? 'waits' : 'may wait'} forever for ${awaited}`;
+/**
+ * Whether the program still waits for the reply. Only HTTP clients close the connection or stream when they abandon a
+ * call. For other clients, we have to guess whether the call timed out.
+ */
+export function isStillAwaited({ callHistory }: WatchedProcess, { call }: WaitingCall): boolean {
+  return needsReply(call) && (call.protocol.replies === 'status' || !callHistory.hasTimedOut(call));
+}
+
+/** Returns the report title for a stuck call. Calls to one database share it, since one timeout fixes them all. */
+export function subjectOfWait(watched: WatchedProcess, { call, socket }: WaitingCall): string {
+  if (call.protocol.replies === 'each')
+    return `may wait forever for ${watched.groupOf(socket.connection!.endpoints.peer)}`;
+  return `${needsReply(call) ? 'waits' : 'may wait'} forever for ${call.kind}`;
 }
 
 /** Whether the protocol requires the server to send more data for this call. */

@@ -19,6 +19,8 @@ export interface ProcessSuspicion {
   readonly sinceMicros: Micros;
   /** Set if a correct program might also behave this way. */
   readonly isWarning?: boolean;
+  /** Gives the program as long to resolve a warning as a violation, so that a slow timeout or keepalive counts. */
+  readonly awaitsTimers?: boolean;
   /** Set while evidence is still being collected. The suspicion then keeps the run going, but isn't reported. */
   readonly isUndecided?: boolean;
 }

@@ -7,6 +7,7 @@
  */
 import { adviseErrorListener, createInside, type Guest } from '@barksim/processes';
 import {
+  aboutThrow,
   copyData,
   MILLISECOND,
   MINUTE,
@@ -173,15 +174,17 @@ export class TestRun {
 
   /** Never returns if the setup fails. It isn't retried, because a second attempt could hide what the first saw. */
   async #setUp(setup: () => unknown): Promise<void> {
-    let problem: string | undefined = 'it has not returned';
+    let problem = { text: 'it has not returned' } as Problem | undefined;
     const done = (async () => setup())().then(
       () => (problem = undefined),
-      (error: unknown) => (problem = this.#describe(error)),
+      (error: unknown) => (problem = problemOf(error, this.#guest)),
     );
     await waitAtMost(this.#guest, done, SETUP_LIMIT_MICROS);
     const mayFollowRestart = this.#options.startDelayMicros !== undefined && !hasRetryingSetup(this.#functions);
-    const seen = problem + (mayFollowRestart ? AFTER_BOOT_FAULT : '');
-    this.#guest.use(({ probe }) => probe.always(problem === undefined, 'setup', 'the setup succeeds', seen));
+    const seen = (problem ? describeProblem(problem) : '') + (mayFollowRestart ? AFTER_BOOT_FAULT : '');
+    this.#guest.use(() =>
+      this.#guest.probe.always(problem === undefined, 'setup', 'the setup succeeds', seen, aboutThrow(problem?.place)),
+    );
     if (problem !== undefined) await new Promise(() => {});
   }
 
@@ -246,8 +249,7 @@ export class TestRun {
       if (error === NOTHING_TO_PICK) probe.count({ steps: { [name]: { outcomes: { skipped: 1 } } } });
       else if (error === REFUSED) probe.count({ steps: { [name]: { outcomes: { refused: 1 } } } });
       else if (await this.#isUnknown(error)) this.#noteUnknown(planned, error, responsesBefore);
-      else
-        this.#fail(`step ${name}`, expectationFor(error, probe.isUndisturbed(), this.#unknown), this.#describe(error));
+      else this.#fail(`step ${name}`, expectationFor(error, probe.isUndisturbed(), this.#unknown), error);
     }
     endStep?.();
     if (planned.request !== undefined)
@@ -388,9 +390,10 @@ export class TestRun {
         const problem = found && describeProblem(found);
         if (found !== null && problem !== this.#progress.problem)
           this.#guest.noteAt(() => noteOf('the final check fails', found));
-        this.#update({ problem, isCheckHanging: false });
+        this.#update({ problem, problemPlace: found?.place, isCheckHanging: false });
       });
-      if (!(await waitAtMost(this.#guest, tried, TRY_LIMIT_MICROS)) && isOpen()) this.#update(HANGING_CHECK);
+      if (!(await waitAtMost(this.#guest, tried, TRY_LIMIT_MICROS)) && isOpen())
+        this.#update({ ...HANGING_CHECK, problemPlace: undefined });
       if (isOpen())
         await sleep(this.#guest, Math.min(pauseAfter(this.#nowMicros - sinceMicros), recoveryLimitMicros / MIN_TRIES));
     }
@@ -407,7 +410,7 @@ export class TestRun {
       else result = await finalCheck();
     } catch (error) {
       // Retrying won't fix a misspelled name.
-      if (error instanceof ReferenceError) this.#fail('finalCheck', 'the final check passes', this.#describe(error));
+      if (error instanceof ReferenceError) this.#fail('finalCheck', 'the final check passes', error);
       return problemOf(error, this.#guest);
     }
     if (machine.inputCount > inputsBefore) probe.count({ finalCheckReads: 1 });
@@ -423,11 +426,13 @@ export class TestRun {
   }
 
   #onUncaught(error: unknown): void {
-    this.#fail('workload', 'nothing throws outside of a step', this.#describe(error) + adviseErrorListener(error));
+    this.#fail('workload', 'nothing throws outside of a step', error, adviseErrorListener(error));
   }
 
-  #fail(property: string, expected: string, seen: string): void {
-    this.#guest.use(({ probe }) => probe.always(false, property, expected, seen));
+  #fail(property: string, expected: string, error: unknown, advice = ''): void {
+    const problem = problemOf(error, this.#guest);
+    const seen = describeProblem(problem) + advice;
+    this.#guest.use(() => this.#guest.probe.always(false, property, expected, seen, aboutThrow(problem.place)));
   }
 
   #describe(error: unknown): string {

@@ -7,6 +7,7 @@
 import { moveFaults, type Cluster, type RuleFacts, type Driver } from '@barksim/authoring/internal';
 import { lastFaultEndMicros, type PlacedProgram } from '@barksim/authoring/protocols';
 import {
+  aboutThrow,
   checkName,
   findAcceptEntry,
   findFaultDefinition,
@@ -329,6 +330,7 @@ export class WorkloadTest implements Driver {
       expected: 'the final check passes once faults and workload are over',
       applies: (view) => progressOf(view)?.readyMicros !== undefined,
       check: (view) => progressOf(view)!.problem ?? undefined,
+      findAbout: (view) => aboutThrow(progressOf(view)!.problemPlace),
     };
     return this.#hasFinalCheck && plan.script === undefined ? [finalCheckPasses, workloadEnds] : [workloadEnds];
   }

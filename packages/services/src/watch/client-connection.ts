@@ -88,7 +88,10 @@ export class ClientConnection {
   }
 
   noteRefused(): void {
-    this.calls.onConnectFailed(refusalAt(this.connection.endpoints.remotePort));
+    const { peer, remotePort } = this.connection.endpoints;
+    const { guest, refusedAddresses } = this.#watched;
+    refusedAddresses.add(`${peer === guest.nodeId ? 'localhost' : guest.options.hostNames[peer]}:${remotePort}`);
+    this.calls.onConnectFailed(refusalAt(remotePort));
   }
 
   noteError(code: ConnectionError): void {

@@ -78,6 +78,8 @@ export class WatchedProcess {
   readonly rules: LiveRules;
   /** Shared by all of a process's threads, because a logger may print from a worker. */
   readonly lastOutput: LastOutput;
+  /** The addresses that have refused a connection from the process, such as `db:5432`. */
+  readonly refusedAddresses = new Set<string>();
   isStoppedByRule = false;
   /** Set if the next exit is part of a server's normal startup, and shouldn't be reported as a crash. */
   isExitExpected = false;
@@ -106,6 +108,12 @@ export class WatchedProcess {
   get failsAtStart(): boolean {
     const { probe, machine, clock } = this.guest;
     return probe.isUndisturbed() && !machine.hasListened && clock.eventMicros - clock.bootMicros < MINUTE;
+  }
+
+  /** Returns sentences about what may keep the program from starting: refused connections and hidden settings. */
+  listObstacles(): string[] {
+    const refused = [...this.refusedAddresses].join(', ');
+    return [refused && `Its connections to ${refused} were refused`, this.guest.settingsHint ?? ''].filter(Boolean);
   }
 
   noteTimer(delayMicros: number): void {

@@ -1,5 +1,5 @@
 /** The data that a scenario and its test process exchange. */
-import type { Micros, Plan, WorldView } from '@barksim/sim-core';
+import type { Micros, Plan, WorldView, SourcePlace } from '@barksim/sim-core';
 import type { Workload } from './planned-steps.ts';
 
 /** The options passed to the test process when it starts, as plain data. */
@@ -39,6 +39,8 @@ export interface TestProgress extends Pick<Workload, 'unreplayed'> {
   readonly replayedMicros?: Micros;
   /** When the final check started. */
   readonly checkingSinceMicros?: Micros;
+  /** Where the final check threw, if that is the current `problem`. */
+  readonly problemPlace?: SourcePlace | undefined;
   /** The duration of each step's slowest successful call. */
   readonly stepMicros: Readonly<Record<string, Micros>>;
   /** The steps in progress, oldest first. */

@@ -1,5 +1,5 @@
 import { defineScenario } from '@barksim/authoring';
-import { callFromEventLoop, DAY, runSeed } from '@barksim/sim-core';
+import { callFromEventLoop, DAY, runSeed, type TraceLine } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { SLOW } from '../../../../testing/test-kit.ts';
 import { processOf, runPrograms } from '../support/run-programs.ts';
@@ -59,7 +59,8 @@ describe('a 30-day run', () => {
 describe('the trace', () => {
   it('shows an exit with its code', async () => {
     const scenario = defineScenario({ name: 'ends', nodes: { job: processOf('job', '') }, faults: [] });
-    const { lastEvents } = await callFromEventLoop(() => runSeed(scenario, '0', { lastEvents: 5 }));
-    expect(lastEvents.find(({ kind }) => kind === 'exit')?.fact).toEqual({ type: 'exit', code: 0 });
+    const lines: TraceLine[] = [];
+    await callFromEventLoop(() => runSeed(scenario, '0', { trace: (line) => lines.push(line) }));
+    expect(lines.find(({ kind }) => kind === 'exit')?.fact).toEqual({ type: 'exit', code: 0 });
   });
 });

@@ -14,7 +14,7 @@ it.each([
   ['wall-clock', '42', scenarios.wallClock, /Violated: finalCheck.*set back by (?:1h|60m)/s],
 ])('the %s bug fails seed %s, which otherwise passes', async (_mistake, seed, scenario, report) => {
   const failure = await callFromEventLoop(() => withStory(scenario, failureOf(scenario, runSeed(scenario, seed))!));
-  expect(describeFailure(failure, undefined)).toMatch(report);
+  expect(describeFailure(failure, undefined, { showsDetails: true })).toMatch(report);
   expect((await run(scenarios.correct, seed)).verdict).toBe('pass');
 });
 

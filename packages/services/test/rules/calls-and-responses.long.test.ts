@@ -56,11 +56,11 @@ describe('process/calls-end', () => {
     expect(await verdictWith(client)).toBe('pass');
   });
 
-  it('reports a lost Redis command, but not a blocking one', async () => {
+  it('warns about a lost Redis command, but not a blocking one', async () => {
     const server = `net.createServer((socket) => socket.resume()).listen(6379);`;
     const programs = { server, client: redis('GET') };
     expect(await verdictOf(programs, { faults: crashOf(0) })).toMatch(
-      /^process\/calls-end: .* its call GET k to server\. .* a timeout that closes the connection/,
+      /^warning process\/calls-end: .* its call GET k to server\. .* a timeout that closes the connection/,
     );
     expect(await verdictOf({ server, client: redis('BLPOP') })).toBe('pass');
   });

@@ -39,14 +39,14 @@ describe('process/answers', () => {
   ])('a response %i s after TCP gives up on %s call adds %j to that finding', (seconds, whose, subjects) => {
     const shop = new ScriptedProcess();
     const { request, answer } = shop.at(5).receive('GET /a');
-    const db = shop.connect('db');
+    const db = shop.connect('db1');
     db.send(REDIS_COMMAND);
     if (whose === 'its own') request.calls.add(db.client.calls.open[0]!);
     shop.at(930);
     db.client.noteGivenUp();
     shop.at(930 + seconds);
     answer(500);
-    expect(subjectsOf(shop.findings)).toEqual(['shop waits forever for its redis server', ...subjects]);
+    expect(subjectsOf(shop.findings)).toEqual(['warning: shop may wait forever for db', ...subjects]);
   });
 
   it('suspects a request after a second of silence, unless it is long-lived', () => {
@@ -112,7 +112,7 @@ describe('process/calls-end', () => {
     ['a partial body', HTTP_REQUEST, httpResponse(200, 'ab', 4), ['waits forever for GET bank/rates']],
     ['an endless stream', HTTP_REQUEST, 'HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n', []],
     ['a complete response', HTTP_REQUEST, httpResponse(200), []],
-    ['a Redis command', REDIS_COMMAND, '', ['waits forever for its redis server']],
+    ['a Redis command', REDIS_COMMAND, '', ['warning: may wait forever for bank']],
     ['an unknown message', 'hello\n', '', []],
   ])('checks %s only if its connection is lost and idle', (_what, sent, received, subjects) => {
     const shop = new ScriptedProcess();
@@ -126,17 +126,21 @@ describe('process/calls-end', () => {
   });
 
   it.each([
-    [{}, true],
-    [{ setAtMicros: 5_050_001 }, false],
-    [{ delayMicros: 99_000 }, false],
-    [{ isInterval: true }, false],
-  ])('only warns about a command whose timeout has fired: %o gives %s', (timer, isWarning) => {
+    [{}, false],
+    [{ setAtMicros: 5_050_001 }, true],
+    [{ delayMicros: 99_000 }, true],
+    [{ isInterval: true }, true],
+  ])('a command explains its request unless its timeout has fired: %o gives %s', (timer, isTraced) => {
     const shop = new ScriptedProcess();
-    const db = shop.at(5).connect('db1');
+    const { request } = shop.at(5).receive();
+    const db = shop.connect('db1');
     db.send(REDIS_COMMAND);
+    request.calls.add(db.client.calls.open[0]!);
     shop.watched.callHistory.noteTimer({ setAtMicros: 5_050_000, delayMicros: 100_000, ...timer } as never);
-    db.client.noteGivenUp();
-    expect(shop.findings).toMatchObject([{ rule: 'process/calls-end', isWarning }]);
+    const lost = shop.surroundings({ isLost: () => true });
+    const subject = 'may wait forever for db';
+    expect(findStuckCalls(shop.at(6).watched, lost)).toMatchObject([{ subject, isWarning: true }]);
+    expect(findUnanswered(shop.watched, lost)).toMatchObject([{ cause: { subject, isTraced } }]);
   });
 });
 

@@ -19,7 +19,7 @@ it.each(['Connection terminated', 'terminating connection'])(
 );
 
 describe('a request that waits for a lost call', () => {
-  const STUCK = 'process/calls-end: app waits forever for its redis server';
+  const STUCK = 'process/calls-end: app may wait forever for redis';
   const faults: Fault[] = [{ kind: 'crash', nodes: [0], at: SECOND, until: 2 * SECOND }];
   const programsWith = (command: string) => ({
     redis: `net.createServer((socket) => socket.resume()).listen(6379);`,
@@ -28,17 +28,15 @@ describe('a request that waits for a lost call', () => {
     client: `await sleep(500); http.get('http://app/', { agent: false });`,
   });
 
-  it.each(['GET', 'DEL'])('gets one title for the server, whatever the command (%s)', async (command) => {
-    expect(await titlesOf(programsWith(command), { faults })).toEqual([STUCK]);
+  it.each(['GET', 'DEL'])('only gets one warning for the server, whatever the command (%s)', async (command) => {
+    expect(await reportOf(programsWith(command), { faults })).toMatchObject({
+      violations: [],
+      remarks: [{ kind: 'warning', title: STUCK }],
+    });
   });
 
-  const accepting = { faults, accept: { [STUCK]: 'known' } };
-
-  it('is accepted along with the call', async () => {
-    expect(await reportOf(programsWith('GET'), accepting)).toMatchObject({
-      violations: [],
-      remarks: [{ title: STUCK }],
-    });
+  it('fails for the call alone with `failOnWarnings`', async () => {
+    expect(await titlesOf(programsWith('GET'), { faults, failOnWarnings: true })).toEqual([STUCK]);
   });
 
   it('does not hide a request that is unanswered for another reason', async () => {
@@ -48,6 +46,6 @@ describe('a request that waits for a lost call', () => {
       app: app.replace('serve(() =>', `serve(({ url }) => url === '/forgotten' ||`),
       client: `http.get('http://app/forgotten', { agent: false }); ${client}`,
     };
-    expect(await titlesOf(programs, accepting)).toEqual(['process/answers: app does not answer GET /forgotten']);
+    expect(await titlesOf(programs, { faults })).toEqual(['process/answers: app does not answer GET /forgotten']);
   });
 });

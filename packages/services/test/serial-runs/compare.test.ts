@@ -34,6 +34,12 @@ it('distinguishes a generated value from null', () => {
   expect(linesOf({ t: [{ at: null }] }, { t: [{ at: 7 }] }, ['db.t.at'])).toEqual(['at is null instead of 7 in db.t']);
 });
 
+it('distinguishes null from an absent field', () => {
+  expect(linesOf({ t: [{ id: 1, at: null }] }, { t: [{ id: 1 }] })).toEqual([
+    'at is null instead of absent in db.t (id 1)',
+  ]);
+});
+
 it('allows ids to differ, but not a reference to the wrong row', () => {
   const generated = ['db.users.id', 'db.posts.author'];
   const blog = (ann: string, bob: string, author: string) => ({

@@ -27,7 +27,7 @@ export interface CheckOptions {
   /** Whether the rules get a fault-free run as a baseline. */
   readonly isProfiled?: boolean;
   readonly disable?: readonly DisabledRule[];
-  readonly accept?: Readonly<Record<string, string>>;
+  readonly failOnWarnings?: boolean;
   readonly recoversWithin?: Duration;
   /** Options that apply to all programs. */
   readonly options?: ProcessOptions;
@@ -36,7 +36,7 @@ export interface CheckOptions {
 /** Runs each program on its own node with the built-in rules. Line 1 of each file is `PRELUDE`. */
 export function reportOf(
   programs: Readonly<Record<string, string>>,
-  { faults = [], disable = [], accept = {}, isProfiled = false, recoversWithin, options }: CheckOptions = {},
+  { faults = [], disable = [], failOnWarnings = false, isProfiled = false, recoversWithin, options }: CheckOptions = {},
 ): Promise<RunReport> {
   const nodes = Object.fromEntries(
     Object.entries(programs).map(([name, text]) => [name, processOf(name, `${PRELUDE}\n${text}`, options)]),
@@ -45,7 +45,7 @@ export function reportOf(
     name: 'checks',
     nodes,
     faults: isProfiled ? ['kill'] : [],
-    rules: { disable, accept },
+    rules: { disable, failOnWarnings },
     ...(recoversWithin && { recoversWithin }),
   });
   return callFromEventLoop(() => runSeed(scenario, '1', { plan: { ...learnAndDraw(scenario, '1'), faults } }));

@@ -32,7 +32,9 @@ export async function storyOf(
     fs.writeFileSync(path.join(folder, `${name}.mjs`), text);
     return [name, nodeProcess(path.join(folder, `${name}.mjs`), options)];
   });
-  const plain = defineScenario({ name: 'story', nodes: Object.fromEntries(nodes), faults: [] });
+  // A stuck database call is only a warning.
+  const rules = { failOnWarnings: true };
+  const plain = defineScenario({ name: 'story', nodes: Object.fromEntries(nodes), faults: [], rules });
   const scenario: Scenario = { ...plain, draw: (...args) => ({ ...plain.draw(...args), faults }) };
   const { story } = await callFromEventLoop(() => {
     const failure = failureOf(scenario, runSeed(scenario, '1'))!;

@@ -7,7 +7,8 @@ import zlib from 'node:zlib';
 import { defineScenario } from '@barksim/authoring';
 import {
   DebugCursor,
-  describeFailure,
+  formatTraceLines,
+  PLAIN,
   exportFailure,
   payloadDescriberOf,
   withStory,
@@ -23,6 +24,7 @@ import {
   type Failure,
   type Fault,
   type Scenario,
+  type TraceLine,
 } from '@barksim/sim-core';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { SLOW } from '../../../../testing/test-kit.ts';
@@ -227,7 +229,7 @@ it('a lazy query is attributed to the line that awaits it, even if a helper retu
 
 /** Returns a run's failure, including its story. */
 const failureIn = (scenario: Scenario): Promise<Failure> =>
-  callFromEventLoop(() => withStory(scenario, failureOf(scenario, runSeed(scenario, '1', { lastEvents: 20 }))!));
+  callFromEventLoop(() => withStory(scenario, failureOf(scenario, runSeed(scenario, '1'))!));
 
 /** Returns the story with paths shortened to file names. */
 const storyIn = ({ story }: Failure): string[] =>
@@ -317,8 +319,10 @@ describe('a failure', () => {
     const failure = await failureIn(scenario);
     expect(failure.violation.seen).toContain('drops the request PUT /orders. ');
     expect(storyIn(failure).join()).toContain('its handler got as far as server.ts:5');
-    const options = { events: 20, describe: payloadDescriberOf(scenario, failure) };
-    expect(describeFailure(failure, undefined, options)).toMatch(/server <- client {2}data {2}PUT \/orders$/m);
+    const lines: TraceLine[] = [];
+    await callFromEventLoop(() => runSeed(scenario, '1', { trace: (line) => lines.push(line) }));
+    const options = { style: PLAIN, width: 100, nodeNames: [], describe: payloadDescriberOf(scenario, failure) };
+    expect(formatTraceLines(lines, options).join('\n')).toMatch(/server <- client {2}data {2}PUT \/orders$/m);
   });
 
   it.each([

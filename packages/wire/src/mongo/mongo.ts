@@ -16,7 +16,6 @@ const AWAIT_MILLIS = 1_000;
 export const MONGO: Protocol = {
   name: 'mongodb',
   replies: 'each',
-  timeoutAdvice: 'Give the client a timeout, such as `socketTimeoutMS` in its URL',
   isStart: isMongoStart,
   createReader,
   summarize,

@@ -17,7 +17,6 @@ export const MYSQL: Protocol = {
   name: 'sql',
   replies: 'each',
   isSql: true,
-  timeoutAdvice: 'Give the query a timeout, and close its connection when the timeout expires',
   isGreeting,
   createReader: (connection) => new SqlReader(connection, (events) => new MysqlConversation(events)),
   summarize,

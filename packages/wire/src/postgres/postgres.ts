@@ -12,7 +12,6 @@ export const POSTGRES: Protocol = {
   name: 'sql',
   replies: 'each',
   isSql: true,
-  timeoutAdvice: 'Give the client a timeout, such as `query_timeout` and `connectionTimeoutMillis` in pg',
   isStart: isPostgresStart,
   createReader: (connection) => new SqlReader(connection, (events) => new PostgresConversation(events)),
   summarize: (bytes, to) => (to === 'server' ? summarizeRequest(bytes) : summarizeReply(bytes)),

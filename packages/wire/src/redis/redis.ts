@@ -15,7 +15,6 @@ const TYPES: Readonly<Record<Side, string>> = { server: '*', client: '+-:$*_,#%~
 export const REDIS: Protocol = {
   name: 'redis',
   replies: 'each',
-  timeoutAdvice: 'Give the client a timeout that closes the connection, such as `socketTimeout` in ioredis',
   isStart: (bytes) => COMMAND_START.test(bytes),
   createReader: (connection) => new RedisReader(connection),
   summarize,

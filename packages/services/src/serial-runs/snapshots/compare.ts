@@ -23,8 +23,9 @@ export const NO_NOISE: Noise = { generated: [], times: [], span: { fromMillis: 0
 export interface ChangedField {
   /** The field name, without the table prefix. */
   readonly name: string;
-  readonly seen: Cell;
-  readonly expected: Cell;
+  /** Undefined if the document lacks the field, which differs from null. */
+  readonly seen: Cell | undefined;
+  readonly expected: Cell | undefined;
 }
 
 export interface RowDifference extends TableRow {
@@ -247,8 +248,8 @@ function changedFields(left: Version, right: Version, prefix = ''): ChangedField
     const one = left.named[key];
     const other = right.named[key];
     if (unorderedText(one) === unorderedText(other)) return [];
-    const seen = left.row[key] ?? null;
-    const expected = right.row[key] ?? null;
+    const seen = left.row[key];
+    const expected = right.row[key];
     if (!isRecord(one) || !isRecord(other)) return { name: prefix + key, seen, expected };
     return changedFields({ row: seen as Row, named: one }, { row: expected as Row, named: other }, `${prefix}${key}.`);
   });

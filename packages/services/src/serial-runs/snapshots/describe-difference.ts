@@ -76,7 +76,8 @@ function asResponse(difference: RowDifference): RowDifference | undefined {
 }
 
 /** Formats a value. It's masked before it's truncated, because a partial credential wouldn't be recognized. */
-function show(name: string, cell: Cell): string {
+function show(name: string, cell: Cell | undefined): string {
+  if (cell === undefined) return 'absent';
   if (cell !== null && name.split('.').some(isSecretName)) return MASKED;
   const whole = maskText(
     typeof cell === 'string' ? cell : JSON.stringify(cell, (key, value) => (isSecretName(key) ? MASKED : value)),
