@@ -34,7 +34,7 @@ const GROUPS: Readonly<Record<string, readonly CommandEntry[]>> = {
   'Find bugs': [
     {
       usage: 'init',
-      summary: 'Create a scenario, a test and a CI workflow for your service',
+      summary: 'Create a scenario and a CI workflow for your service',
       load: async () => (await import('./commands/init.ts')).initCommand,
     },
     {

@@ -1,5 +1,6 @@
 # Pull requests and pushes always run the same seeds, plus your saved failures, so the result only changes when the
-# code does. A change can still steer a seed into a bug that was already there.
+# code does. A change can still steer a seed into a bug that was already there. They stop at the first finding that
+# the scenario doesn't accept.
 # The nightly run uses new seeds each time. With `serialRuns`, its --time option also makes it try all the faults,
 # whereas a pull request only tries a sample.
 name: barksim
@@ -38,7 +39,7 @@ jobs:
       - run: npm ci
       - name: Saved failures and fixed seeds
         if: github.event_name == 'pull_request' || github.event_name == 'push'
-        run: npx barksim fuzz "$SCENARIO" --seeds 100 --out barksim-failures --reporter github
+        run: npx barksim fuzz "$SCENARIO" --seeds 100 --bail --out barksim-failures --reporter github
         # Fail if this takes too long. Using --time instead would silently test less on a slow machine.
         timeout-minutes: 15
       - name: Saved failures and new seeds

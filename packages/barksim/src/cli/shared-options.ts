@@ -2,7 +2,7 @@
 import type { InferredOptionTypes } from 'yargs';
 import { SEED_LIMIT_MILLIS, type SeedOptions } from '@barksim/fuzzer';
 import { DEFAULT_OUT_DIRECTORY, UsageError } from '@barksim/project';
-import { LAST_EVENTS_KEPT, type Scenario } from '@barksim/sim-core';
+import type { Scenario } from '@barksim/sim-core';
 import { asInteger, asMicros, asMillis, asOutputFile, asPath, asSeed, expected } from '../input/option-values.ts';
 import { findBug, requireHarms } from '../project/catalog.ts';
 import { refuseOptions } from './command.ts';
@@ -19,7 +19,7 @@ export const OUT_OPTION = {
 
 export const DETAILS_OPTION = {
   type: 'boolean',
-  describe: 'Also print tables of nodes, checks, faults and coverage',
+  describe: 'Print events in full, and tables of nodes, checks, faults and coverage',
 } as const;
 
 export const COVERAGE_OPTION = {
@@ -39,7 +39,7 @@ export const NOTES_OPTION = {
 } as const;
 
 export const EVENTS_OPTION = {
-  coerce: asInteger(1, LAST_EVENTS_KEPT),
+  coerce: asInteger(1, 10_000),
   describe: 'Also show the last N events before a violation, with all their messages',
 } as const;
 

@@ -1,7 +1,7 @@
 /** `barksim run`: runs a scenario or program files with one seed. */
 import { performance } from 'node:perf_hooks';
 import type { InferredOptionTypes } from 'yargs';
-import { describeFailure, payloadDescriberOf, storyInLines, withStory } from '@barksim/debugger';
+import { describeFailure, storyInLines, withStory } from '@barksim/debugger';
 import {
   examineFailure,
   findDivergence,
@@ -20,6 +20,7 @@ import { asSeed } from '../input/option-values.ts';
 import { checkCodeCoverage, describeCodeCoverage, saveCodeCoverage } from '../output/code-coverage.ts';
 import { replayLine, runLine } from '../output/command-lines.ts';
 import { describeDivergence } from '../output/divergence-text.ts';
+import { describeLastEvents } from '../output/last-events.ts';
 import { Narration, tracingFor } from '../output/narration.ts';
 import { checkOutDirectory, saveFailure } from '../output/out-directory.ts';
 import { withRunProgress } from '../output/progress.ts';
@@ -120,7 +121,7 @@ async function run(plan: RunPlan): Promise<ExitStatus> {
   ).catch(asHarnessError(`cannot examine ${scenario.name}, seed ${seed}`, identity(plan)));
   const saved = report.codeCoverage && saveCodeCoverage(scenario.name, report.codeCoverage);
   if (isJson) printJson(terminal, { ...asJson(plan, outcome), codeCoverage: saved });
-  else printOutcome(plan, outcome);
+  else await printOutcome(plan, outcome);
   if (!isJson && saved !== undefined) print(terminal, `\n${describeCodeCoverage(terminal, saved, details)}`);
   if (outcome.divergence !== undefined) {
     printError(terminal, describeDivergence(terminal, outcome.divergence));
@@ -159,13 +160,13 @@ function verdictOfRun({ report, gaps }: RunOutcome): Verdict {
   return gaps.length > 0 ? 'inconclusive' : report.verdict;
 }
 
-function printOutcome({ terminal, scenario, seed, options, args }: RunPlan, outcome: RunOutcome): void {
+async function printOutcome({ terminal, scenario, seed, options, args }: RunPlan, outcome: RunOutcome): Promise<void> {
   const { report, failure, file } = outcome;
   if (report.verdict !== 'violation') print(terminal, describeRun(terminal, outcome, args.details === true));
   if (failure === undefined) return;
   const reproduce = file === undefined ? runLine(terminal, scenario.name, seed, options) : replayLine(terminal, file);
-  const describe = payloadDescriberOf(scenario, failure);
-  print(terminal, describeFailure(failure, reproduce, { ...terminal, events: args.events, describe }));
+  const appendix = await describeLastEvents(terminal, scenario, failure, args.events);
+  print(terminal, describeFailure(failure, reproduce, { ...terminal, appendix, showsDetails: args.details }));
   for (const text of describeOtherViolations(terminal, report.violations.slice(1))) print(terminal, `\n${text}`);
   for (const text of describeRefusals(report.coverage)) print(terminal, `\n${text}`);
   const unexpected = describeUnexpected(terminal, bugOf(scenario, options.bug), report.violations);

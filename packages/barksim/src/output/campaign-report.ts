@@ -47,6 +47,8 @@ export interface CampaignReport {
   readonly smallFiles: ReadonlyMap<string, string>;
   /** The result of searching for user-visible consequences of a violation. Undefined if there was no search. */
   readonly harm?: HarmReport | undefined;
+  /** Whether each finding's failure file gets an HTML page next to it. */
+  readonly hasPages?: boolean;
   /** The commit that the campaign ran on. */
   readonly commit: Commit | undefined;
   readonly options: SeedOptions;
@@ -105,6 +107,7 @@ export function reproduceLine(
 
 /** Returns the command for the fault-free run, if that run alone reveals an untested part of the scenario. */
 export function gapsLine(terminal: Terminal, { result, options }: CampaignReport): string | undefined {
-  const isOfFirstRun = result.endedBy === 'first-run' || result.gaps.some(({ isIsolated }) => isIsolated);
+  // Only gaps in the fault-free run come with the nodes' output.
+  const isOfFirstRun = result.endedBy === 'first-run' || result.gaps.some(({ output }) => output !== undefined);
   return isOfFirstRun ? runLine(terminal, result.scenario, NO_FAULTS, options) : undefined;
 }

@@ -25,7 +25,7 @@ export function outcomeOf({ replay, other }: ReplayReport): ReplayOutcome {
 }
 
 export function describeReplay(
-  terminal: Terminal & Pick<ReportOptions, 'events' | 'describe'>,
+  terminal: Terminal & Pick<ReportOptions, 'appendix' | 'showsDetails'>,
   report: ReplayReport,
 ): string {
   const { replay, file, other } = report;

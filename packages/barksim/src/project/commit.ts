@@ -1,5 +1,7 @@
-/** Finds the Git commit of the code under test. */
+/** Finds the Git commit of the code under test, and the paths of its files in the repository. */
 import { spawnSync } from 'node:child_process';
+import fs from 'node:fs';
+import path from 'node:path';
 import { projectMap } from '@barksim/processes/current-project';
 import type { Commit, Failure } from '@barksim/sim-core';
 
@@ -26,6 +28,17 @@ function readCommit(): Commit | undefined {
   });
   const hash = status === 0 ? /^# branch\.oid ([\da-f]+)$/m.exec(stdout)?.[1] : undefined;
   return hash === undefined ? undefined : { hash, isDirty: UNCOMMITTED.test(stdout) };
+}
+
+/**
+ * Converts a path relative to the working directory to one relative to the repository root. Returns undefined for a
+ * file that is outside the repository or in an installed package.
+ */
+export function pathInRepository(file: string): string | undefined {
+  const { status, stdout } = spawnSync('git', ['rev-parse', '--show-prefix'], { encoding: 'utf8' });
+  const joined = path.posix.join(status === 0 ? stdout.trimEnd() : '', file);
+  // Reports shorten the paths of pnpm's packages, so those don't exist.
+  return !fs.existsSync(file) || /^\.\.\/|(?:^|\/)node_modules\//.test(joined) ? undefined : joined;
 }
 
 /** Stamps a failure with the current commit, if there is one. */

@@ -1,15 +1,7 @@
 /** Replays a failure for `replay`, `fuzz` and tests. If it no longer occurs, looks for it in similar runs. */
 import { withStory } from '@barksim/debugger';
 import { similarRuns, type Replay, type RunToLimit } from '@barksim/fuzzer';
-import {
-  failureOf,
-  LAST_EVENTS_KEPT,
-  replayOptions,
-  runSeed,
-  titleOf,
-  type Failure,
-  type Scenario,
-} from '@barksim/sim-core';
+import { failureOf, replayOptions, runSeed, titleOf, type Failure, type Scenario } from '@barksim/sim-core';
 import { tracingFor, type RunOutputs } from '../output/narration.ts';
 import type { TraceFile } from '../output/trace-file.ts';
 import { replayWithStory } from './runs.ts';
@@ -49,8 +41,7 @@ export async function replayAndSearch(
     const similar = await limit({ scenario, seed, options }, () => {
       const report = runSeed(scenario, seed, options);
       if (report.violations.some((found) => titleOf(found) === titleOf(failure.violation))) {
-        const { lastEvents, starvation } = runSeed(scenario, seed, { ...options, lastEvents: LAST_EVENTS_KEPT });
-        const found = failureOf(scenario, { ...report, lastEvents, starvation }, options)!;
+        const found = failureOf(scenario, report, options)!;
         return { failure: withStory(scenario, found), exception: report.exception };
       }
       // Choosing the next run may profile the scenario, so it needs the time limit too.

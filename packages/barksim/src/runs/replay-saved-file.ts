@@ -70,12 +70,12 @@ function isRenewalRequested(): boolean {
 }
 
 /**
- * Marks a file with the current engine version. Its run never changes, because a new run that fails the same check may
- * come from another bug.
+ * Marks a file with the current engine version, and replaces its story if one is given. Its run never changes, because
+ * a new run that fails the same check may come from another bug.
  */
-export function renewFile(file: string): void {
+export function renewFile(file: string, story?: Failure['story']): void {
   try {
-    replaceFailureFile(file, { ...readFailureFile(file), engine: ENGINE_VERSION });
+    replaceFailureFile(file, { ...readFailureFile(file), engine: ENGINE_VERSION, ...(story && { story }) });
   } catch (error) {
     throw new UsageError(`cannot renew ${file}: ${describeFileError(error)}`);
   }

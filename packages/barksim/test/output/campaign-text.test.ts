@@ -112,8 +112,6 @@ it('shows the first failure in full, and three seeds for each finding', () => {
       at        event 100, at 0.000001s of virtual time
       run       shop, seed 7, fingerprint f00d
 
-    The last events
-
     Replay: barksim replay a.small.json
 
     shop: 5 of 20 seeds failed

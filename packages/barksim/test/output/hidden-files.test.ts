@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { linkPackages, writeProject } from '../../../../testing/test-kit.ts';
+import { linkPackages, SLOW, writeProject } from '../../../../testing/test-kit.ts';
 import { assertHoldsInProject, barksim, inShell } from '../support/run-barksim.ts';
 
 it.each([
@@ -20,6 +20,28 @@ it.each([
   expect(stdout).not.toMatch(/refused to read.*To do: barksim refused to read/s);
   expect(stdout).toMatch(/barksim refused to read[^)]+visibleFiles\)/);
   expect(status).toBe(expectedStatus);
+});
+
+it.each([
+  ['works', "require('http').createServer().listen(80);", /^(?!.*\.env)/s],
+  ['exits', 'process.exit(1);', /hides\s+\/app\/\.env.*`env`/s],
+  [
+    'never listens',
+    "require('net').connect(5432).on('error', () => console.log('no database'));",
+    /never opens .*\| no database\n.* localhost:5432 were refused\n.*hides \/app\/\.env/s,
+  ],
+])('a private .env is only mentioned if the service fails: it %s', SLOW, async (_what, code, expected) => {
+  writeProject({
+    'package.json': {},
+    'server.js': `require('fs').existsSync('.env'); ${code}`,
+    '.env': '',
+    'sim/app.sim.mjs': `import { defineScenario, nodeProcess } from 'barksim';
+      const nodes = { app: nodeProcess('server.js', { ready: 80 }) };
+      export default defineScenario({ name: 'app', nodes, setup() {} });`,
+  });
+  linkPackages(['barksim']);
+  const { stdout, stderr } = await barksim(['run', 'app', '--seed', 'no-faults']);
+  expect(stdout + stderr).toMatch(expected);
 });
 
 it('a test reports a git-ignored file that the scenario needs, unless a process declares it', async () => {

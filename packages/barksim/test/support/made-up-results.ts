@@ -44,7 +44,6 @@ export function failureWith(changes: object = {}, violation: object = {}): Failu
     events: 100,
     simulatedMicros: 1,
     fingerprint: 'f00d',
-    lastEvents: [],
     ...changes,
   };
 }

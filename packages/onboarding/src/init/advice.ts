@@ -100,6 +100,10 @@ export function describeWaiver({ text }: Gap): string {
   return `${text} The scenario waives it in \`rules.disable\`, so it is not tested.`;
 }
 
+export function listHints({ hints = [] }: DryRun): string[] {
+  return hints.map((hint) => `${hint}.`);
+}
+
 export function listWarnings({ report }: DryRun): string[] {
   const warnings = (report?.remarks ?? []).filter(({ kind }) => kind === 'warning');
   const hidden = Object.keys(report?.coverage ?? {}).filter((name) => name.startsWith(HIDDEN_FILE));

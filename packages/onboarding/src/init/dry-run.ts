@@ -51,6 +51,8 @@ export interface DryRun extends Observations {
   readonly hasBooted: boolean;
   /** The lines that the service printed, followed by the reason the run failed, if it did. */
   readonly output: readonly string[];
+  /** Advice that is only useful if the service fails, such as that its `.env` file is hidden. */
+  readonly hints?: readonly string[];
   /** Undefined if the scenario cannot run, for example because its migration fails. */
   readonly report: RunReport | undefined;
   /** Whether a usage error prevented the scenario from running. */
@@ -66,9 +68,11 @@ const RUN_LIMIT_MILLIS = 300_000;
 
 export async function tryFile(base: string, file: string): Promise<DryRun> {
   const output: string[] = [];
+  const hints = new Set<string>();
   const trace = ({ kind, type, node, data, fact }: TraceLine): void => {
     // The to-do list already names these files.
     if (fact?.type === 'hidden-file') return;
+    if (fact?.type === 'hint' && node === 'service') hints.add(String(data));
     if (kind === 'note' && type !== 'detail' && node === 'service') output.push(String(data));
   };
   try {
@@ -82,7 +86,8 @@ export async function tryFile(base: string, file: string): Promise<DryRun> {
     const gaps = hasWorkload && report.verdict !== 'violation' ? await findGaps(scenario, report) : [];
     output.push(...report.violations.map(({ seen }) => seen).filter((seen) => !output.includes(seen)));
     const lacksWrites = !hasWritten(report) && !scenario.disabledRules?.includes('writes/succeed');
-    return { ...observed, ports: [...observed.ports, ...ports], hasBooted, output, report, gaps, lacksWrites };
+    const printed = { output, hints: [...hints].filter((hint) => !output.some((line) => line.includes(hint))) };
+    return { ...observed, ports: [...observed.ports, ...ports], hasBooted, ...printed, report, gaps, lacksWrites };
   } catch (error) {
     output.push(error instanceof ScenarioError ? error.message : describeError(error));
     const failed = { hasBooted: false, report: undefined, gaps: [], lacksWrites: true };

@@ -6,7 +6,7 @@ import { isSuccess, isWriteRoute } from '@barksim/wire';
 import { findPrisma } from '../prisma/find-prisma.ts';
 import { findFiles, relativePath, type Package } from '../repository/packages.ts';
 import { readSettings } from '../repository/settings.ts';
-import { adviseOnGaps, adviseOnOutput, describeWaiver, listTodos, listWarnings } from './advice.ts';
+import { adviseOnGaps, adviseOnOutput, describeWaiver, listHints, listTodos, listWarnings } from './advice.ts';
 import type { Consent } from './consent.ts';
 import { firstDraft, type Draft } from './draft.ts';
 import { failsMostly, hasServerErrors, listUnreplayed, tryFile, type DryRun } from './dry-run.ts';
@@ -89,6 +89,7 @@ async function examineWith(
   const template = path.relative('', settings.files.at(-1) ?? path.join(service.directory, '.env.example'));
   const kinds = draft.servers.map(({ kind }) => kind);
   const missed = [
+    ...listHints(dryRun),
     ...describeMissedVariables(draft, dryRun, template),
     ...describeMissedFiles(dryRun, service.directory),
   ];
@@ -145,7 +146,9 @@ export async function examineScenario({ project, service, file, earlierText }: E
     files: {},
     facts: [`You have edited ${path.relative('', file)}, so \`init\` ran it without changing it.`],
     todos: [
-      ...(hasServiceFailed(dryRun) ? describeOmittedVariables(dryRun, service.directory, earlierText) : []),
+      ...(hasServiceFailed(dryRun)
+        ? [...listHints(dryRun), ...describeOmittedVariables(dryRun, service.directory, earlierText)]
+        : []),
       ...(state === 'tested' ? [] : describeMissedFiles(dryRun, service.directory)),
       ...adviseOnOutput(dryRun),
       ...adviseOnGaps(dryRun),

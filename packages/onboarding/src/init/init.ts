@@ -1,6 +1,6 @@
 /**
  * `barksim init` writes a scenario for the project's service. If the scenario passes a fault-free run, `init` also
- * writes a test and a CI workflow.
+ * writes a CI workflow.
  */
 import fs from 'node:fs';
 import path from 'node:path';
@@ -22,8 +22,8 @@ import { callsDocker } from '../repository/scripts.ts';
 import { Consent } from './consent.ts';
 import type { Assessment } from './examine-service.ts';
 import { hasDatabaseClient, systemPackagesOf } from './find-servers.ts';
-import type { TestedScenario } from './first-test.ts';
-import { signed, stateOf, writeFiles } from './project-files.ts';
+import { firstTestOf } from './first-test.ts';
+import { signed, stateOf, writeFiles, type Files } from './project-files.ts';
 import { findRecording, linesToAdd, RECORDED_REQUESTS } from './recording.ts';
 import { findServices } from './start-command.ts';
 import { askForData, readAnswer, recallAnswer, type Schema } from './starting-data.ts';
@@ -139,19 +139,20 @@ async function initWorkflow(context: Context, files: readonly string[]): Promise
   return 'pass';
 }
 
-function initExample(context: Context): Promise<Outcome> {
-  const { project } = context;
+async function initExample(context: Context): Promise<Outcome> {
+  const { terminal, project } = context;
   const file = `sim/counter.sim.${project.extension}`;
-  const text = readTemplate(`counter.sim.${project.isTypeScript ? 'ts' : 'js'}`);
-  return addTest(context, {
-    scenario: { name: 'counter', file, claim: 'the counter is linearizable', seeds: 200 },
-    files: { [path.join(project.directory, file)]: text },
-    systemPackages: [],
-    hint: [
-      barksimLine(project, 'fuzz counter --bug answers-before-saving'),
-      'plants a bug in the counter and finds it',
-    ],
+  const test = firstTestOf(project, file);
+  await addScenario(context, path.join(project.directory, file), {
+    [path.join(project.directory, file)]: readTemplate(`counter.sim.${project.isTypeScript ? 'ts' : 'js'}`),
+    [path.join(project.directory, test.file)]: test.text,
+    ...(await workflowFile(project, ['counter'], [])),
   });
+  printHints(terminal, project, [
+    [test.command, 'runs the test'],
+    [barksimLine(project, 'fuzz counter --bug answers-before-saving'), 'plants a bug in the counter and finds it'],
+  ]);
+  return 'pass';
 }
 
 async function initService(context: Context, file: string, data: string | undefined): Promise<Outcome> {
@@ -185,19 +186,13 @@ async function initService(context: Context, file: string, data: string | undefi
   adviseOnRecording(terminal, project, isEdited ? [file] : [], assessment.state === 'tested');
   terminal.print('');
   if (assessment.state !== 'tested') return stopUntested(terminal, project, assessment, assessment.state);
-  return addTest(context, {
-    ...assessment,
-    scenario: {
-      name: assessment.name,
-      file: relativePath(project.directory, file),
-      claim: 'the service survives faults',
-      seeds: SERVICE_SEEDS,
-    },
-    hint: [
-      barksimLine(project, `fuzz ${assessment.name} --seeds ${5 * SERVICE_SEEDS}`),
-      'runs more seeds and shows what was tested',
-    ],
-  });
+  const { name, files, systemPackages } = assessment;
+  const workflow = await workflowFile(project, [name], systemPackages, SERVICE_SEEDS);
+  await addScenario(context, file, { ...files, ...workflow });
+  printHints(terminal, project, [
+    [barksimLine(project, `fuzz ${name} --seeds ${SERVICE_SEEDS}`), 'runs the same seeds as a pull request'],
+  ]);
+  return 'pass';
 }
 
 /** Determines how to set up the database. Returns undefined if the user doesn't answer or declines a command. */
@@ -280,7 +275,7 @@ function printRefusals({ terminal, project, consent }: Context): void {
   printParagraph(terminal, `\`init\` did not run ${lines.join(', ')}${advice}`);
 }
 
-/** Ends `init` when the scenario doesn't pass yet. Writes it without a test or CI workflow, and prints next steps. */
+/** Ends `init` when the scenario doesn't pass yet. Writes it without a CI workflow, and prints next steps. */
 function stopUntested(
   terminal: Terminal,
   project: UserProject,
@@ -336,40 +331,14 @@ function adviseOnRecording(
     );
 }
 
-interface WorkingScenario extends Pick<Assessment, 'files' | 'systemPackages'> {
-  readonly scenario: TestedScenario;
-  readonly hint: Hint;
-}
-
-/** Writes a working scenario along with its test and CI workflow. */
-async function addTest(context: Context, working: WorkingScenario): Promise<Outcome> {
-  const { terminal, project, consent } = context;
-  const { directory } = project;
-  const { scenario, files, systemPackages, hint } = working;
-  const { placeTest } = await import('./place-test.ts');
-  const test = await placeTest(project, scenario, consent);
-  const workflow = await workflowFile(project, [scenario.name], systemPackages, scenario.seeds);
-  writeFiles(terminal, { ...files, [path.join(directory, test.file)]: test.text, ...workflow });
+/** Writes the files for a working scenario. Throws UsageError if the config file doesn't include `scenarioFile`. */
+async function addScenario({ terminal, project }: Context, scenarioFile: string, files: Files): Promise<void> {
+  writeFiles(terminal, files);
   warnAboutInstallation(terminal, project);
-  if (!findScenarioFiles(await findLayout(directory)).includes(path.join(directory, scenario.file))) {
-    terminal.printProgress('');
-    throw new UsageError(`the config file does not include ${scenario.file}: add it to \`scenarios\``);
-  }
-  if (test.isMatched === undefined) {
-    const problem = consent.takeRefused().length > 0 ? 'was not allowed to run' : 'failed';
-    printParagraph(
-      terminal,
-      `\`${test.listCommand}\` ${problem}, so check that your test runner picks up ${test.file}.`,
-    );
-  }
-  if (test.isMatched === false)
-    terminal.print(`\nYour test runner doesn't pick up ${test.file}. Add the file to its configuration.`);
-  const seeds: Hint = [
-    barksimLine(project, `fuzz ${scenario.name} --seeds ${scenario.seeds}`),
-    'runs the same seeds as the test',
-  ];
-  printHints(terminal, project, [test.isMatched ? [test.command, 'runs the test'] : seeds, hint]);
-  return 'pass';
+  if (findScenarioFiles(await findLayout(project.directory)).includes(scenarioFile)) return;
+  terminal.printProgress('');
+  const name = relativePath(project.directory, scenarioFile);
+  throw new UsageError(`the config file does not include ${name}: add it to \`scenarios\``);
 }
 
 function barksimLine(project: UserProject, args: string): string {

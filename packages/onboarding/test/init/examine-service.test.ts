@@ -145,7 +145,7 @@ describe('the report', () => {
     const { outcome, stdout, stderr } = await init(files, seen, { data });
     const file = `golden/reports/${name.toLowerCase().replaceAll(/\W+/g, '-')}.txt`;
     await expect(`${stderr}${stdout}\nOutcome: ${outcome}\n`).toMatchFileSnapshot(file);
-    expect(filesIn('sim').includes('service.test.js')).toBe(outcome === 'pass');
+    expect(filesIn('.').includes('.github')).toBe(outcome === 'pass');
   });
 });
 

@@ -149,7 +149,7 @@ it('finds the service in a workspace and the source of an unbuilt sibling packag
   expect(read(SCENARIO)).toContain("nodeProcess('./apps/api/server.js'");
 });
 
-it('discovers routes from the running service and adds a test once a write succeeds', SLOW, async () => {
+it('discovers routes from the running service and adds a workflow once a write succeeds', SLOW, async () => {
   writeService(
     `const express = require('express');
     const router = express.Router();
@@ -161,7 +161,7 @@ it('discovers routes from the running service and adds a test once a write succe
     ['express'],
   );
   expect(await init('pass')).toContain('POST /api/counts, GET /api/counts');
-  expect(filesIn('sim')).toEqual(['service.sim.mjs', 'service.test.js']);
+  expect(filesIn('sim')).toEqual(['service.sim.mjs']);
   expect(read('.github/workflows/barksim.yml')).toContain('scenario: ["service"]');
 });
 

@@ -7,7 +7,7 @@ import { describe, expect, it } from 'vitest';
 import { filesIn, SLOW, writeProject } from '../../../../testing/test-kit.ts';
 import { readTemplate } from '../../src/init/templates.ts';
 import { runInit, withScenario } from '../support/commands.ts';
-import { at, installVitest, read } from '../support/project-folder.ts';
+import { at, read } from '../support/project-folder.ts';
 
 const COUNTER = readTemplate('counter.sim.ts');
 
@@ -87,16 +87,6 @@ describe('init', () => {
     expect(filesIn('sim')).toEqual(['counter.sim.mjs', 'counter.test.js']);
   });
 
-  it('puts the test where the test runner will pick it up', SLOW, async () => {
-    fs.writeFileSync(at('package.json'), '{"devDependencies":{"barksim":"*","vitest":"*"}}');
-    fs.writeFileSync(at('vitest.config.mjs'), "export default { test: { include: ['src/*.spec.ts'] } };");
-    installVitest();
-    const { stdout } = await runInit({ isYes: true });
-    expect(stdout).toContain('npx vitest run src/barksim-counter.spec.ts');
-    expect(filesIn('src')).toEqual(['barksim-counter.spec.ts']);
-    expect(read('src/barksim-counter.spec.ts')).toContain("from '../sim/counter.sim.mjs'");
-  });
-
   it('says that the workflow cannot install a tarball from outside of the repository', async () => {
     const manifest = { devDependencies: { barksim: 'file:../barksim.tgz' }, scripts: { test: 'node --test' } };
     fs.writeFileSync(at('package.json'), JSON.stringify(manifest));
@@ -170,42 +160,5 @@ describe('init', () => {
     fs.writeFileSync(at(file), 'mine');
     expect((await runInit({ wantsContainer: true })).stdout).toContain('exists, not changed');
     expect(read(file)).toBe('mine');
-  });
-});
-
-describe('the first test', () => {
-  it.each([
-    ['vitest', '`npx vitest list --filesOnly` was not allowed to run, so check'],
-    ['node --test checks/all.js', "Your test runner doesn't pick up sim/counter.test.js."],
-  ])('is replaced by `barksim fuzz` in the hints if `%s` might not pick it up', async (test, warning) => {
-    writeProject({ 'package.json': { scripts: { test } } });
-    const { stdout } = await runInit();
-    expect(stdout).toContain(warning);
-    expect(stdout).toContain('npx barksim fuzz counter --seeds 200  runs the same seeds as the test');
-  });
-
-  it('uses the runner from a nested test script', async () => {
-    const scripts = { test: 'npm run unit', unit: 'node --test "src/*.spec.js"' };
-    fs.writeFileSync(at('package.json'), JSON.stringify({ scripts }));
-    expect((await runInit()).stdout).toContain('src/barksim-counter.spec.js');
-  });
-
-  it('stays where it is if the runner later picks up a better location too', async () => {
-    for (const pattern of ['src/*.spec.js', '**/*.js']) {
-      fs.writeFileSync(at('package.json'), JSON.stringify({ scripts: { test: `node --test "${pattern}"` } }));
-      await runInit({ wantsExample: true });
-    }
-    expect(filesIn('src')).toEqual(['barksim-counter.spec.js']);
-    expect(filesIn('sim')).not.toContain('counter.test.js');
-  });
-
-  it('is not suggested as a next step if the runner fails to list its files', SLOW, async () => {
-    fs.writeFileSync(at('package.json'), '{"scripts":{"test":"vitest --config missing.js"}}');
-    fs.mkdirSync(at('tests'));
-    for (const name of ['setup.js', 'orders.test.js']) fs.writeFileSync(at(`tests/${name}`), '');
-    const { stdout } = await runInit({ wantsExample: true, isYes: true });
-    expect(stdout).toContain('tests/barksim-counter.test.js');
-    expect(stdout).toContain('failed, so check');
-    expect(stdout).not.toContain('runs the test');
   });
 });

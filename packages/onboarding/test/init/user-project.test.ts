@@ -1,19 +1,13 @@
-/** Tests how a project's language, package manager and test runner affect the generated files. */
+/** Tests how a project's language and package manager affect the generated files. */
 import { withinProject } from '@barksim/project';
 import { expect, it } from 'vitest';
 import { writeProject } from '../../../../testing/test-kit.ts';
-import { Consent } from '../../src/init/consent.ts';
-import { firstTestOf } from '../../src/init/first-test.ts';
-import { placeTest } from '../../src/init/place-test.ts';
 import { signed, stateOf } from '../../src/init/project-files.ts';
 import { MONGO, POSTGRES } from '../../src/init/server-kinds.ts';
 import { examineProject, type UserProject } from '../../src/init/user-project.ts';
 import { workflowFile } from '../../src/init/workflow.ts';
 import { projectAt } from '../support/commands.ts';
-import { FakeTerminal } from '../support/fake-terminal.ts';
 import { at } from '../support/project-folder.ts';
-
-const SCENARIO = { name: 'shop', file: 'sim/shop.sim.mts', claim: 'it sells', seeds: 20 };
 
 function examine(manifest: object, files: Record<string, string> = {}, userAgent?: string): Promise<UserProject> {
   writeProject({ 'package.json': manifest, ...files });
@@ -46,7 +40,7 @@ it.each([
   expect(workflow.match(/(?<=- run: ).*/g)).toEqual([line]);
 });
 
-it("the workflow installs the servers, and gives a pull request the test's seeds", async () => {
+it('the workflow installs the servers, and stops at the first failure only on a pull request', async () => {
   const project = await examine({});
   const systemPackages = [MONGO.package!, POSTGRES.package!];
   const [workflow = ''] = Object.values(await workflowFile(project, [], systemPackages, 20));
@@ -55,34 +49,8 @@ it("the workflow installs the servers, and gives a pull request the test's seeds
     'conda create --yes --override-channels -c conda-forge -p ~/.barksim/mongodb mongodb',
     'npm ci',
   ]);
-  expect(workflow).toMatch(/working-directory: \.\n.*--seeds 20 /s);
-});
-
-it.each([
-  ['mocha', { '.mocharc.yml': 'spec: tests/*.spec.js' }, 'tests/barksim-shop.spec.js', 'npm run test'],
-  ['mocha --require test/setup.js', {}, 'test/barksim-shop.test.js', 'npm run test'],
-  ['mocha e2e/*.ts', { 'e2e/app.e2e-spec.ts': '' }, 'e2e/barksim-shop.e2e-spec.ts', 'npm run test'],
-  ['node --test **/*.js', {}, 'sim/shop.test.js', 'node --test sim/shop.test.js'],
-  [
-    'jest -c unit.json',
-    { 'lib/a.spec.js': '' },
-    'lib/barksim-shop.spec.js',
-    'npx jest --config unit.json lib/barksim-shop.spec.js',
-  ],
-])('the test for `%s` with %j is %s', async (test, files, file, command) => {
-  const project = await examine({ scripts: { test } }, files);
-  expect(await placeTest(project, SCENARIO, new Consent(new FakeTerminal(), false))).toMatchObject({ file, command });
-});
-
-it.each([
-  ['sim/shop.test.ts', './shop.sim.mjs'],
-  ['src/shop.test.ts', '../sim/shop.sim.mjs'],
-])('the vitest test %s imports %s', async (file, source) => {
-  const { text } = firstTestOf(await examine({ devDependencies: { vitest: '4' } }), SCENARIO, file);
-  expect(text).toBe(
-    `import { simTest } from 'barksim/vitest';\nimport shop from '${source}';\n\n` +
-      "simTest('it sells', shop, { seeds: 20 });\n",
-  );
+  expect(workflow).toMatch(/working-directory: \.\n.*--seeds 20 --bail /s);
+  expect(workflow).not.toMatch(/--time.*--bail|--bail.*--time/);
 });
 
 it.each([

@@ -64,7 +64,10 @@ export function runScenario(seed: string, place?: Place): Promise<RunReport & { 
     const report = runSeed(scenario, seed);
     if (report.verdict === 'violation') {
       const { failure } = examineFailure(scenario, seed, {}, firstRunOf(scenario, report, {}, report.violations[0]!));
-      return { ...report, text: describeFailure(withStory(scenario, failure!), '').replaceAll(/\s+/g, ' ') };
+      return {
+        ...report,
+        text: describeFailure(withStory(scenario, failure!), '', { showsDetails: true }).replaceAll(/\s+/g, ' '),
+      };
     }
     const gaps = findRunGaps(scenario, report, (more) => runSeed(scenario, seed, more));
     const verdict = gaps.length > 0 ? 'inconclusive' : report.verdict;

@@ -1,6 +1,7 @@
 /** Lists a campaign's findings for CI reports: violations, and any other problem that keeps it from passing. */
 import { describeFailure, printable, storyInLines } from '@barksim/debugger';
-import { counted, grouped, titleOf, type Failure } from '@barksim/sim-core';
+import { keyOfFailure } from '@barksim/fuzzer';
+import { counted, grouped, titleOf, type Failure, type SourcePlace, type ThrownFact } from '@barksim/sim-core';
 import {
   failuresByTitle,
   gapsLine,
@@ -26,6 +27,10 @@ export interface CampaignFinding {
   readonly command: string | undefined;
   /** The events that led to the violation, one sentence each. */
   readonly story?: readonly string[];
+  /** The report's `look at` line, or else the one that noticed the violation. Absent if neither is known. */
+  readonly place?: SourcePlace | undefined;
+  /** The failure file that the campaign saved for the run that `details` describes. */
+  readonly file?: string | undefined;
 }
 
 /** Lists nondeterminism first, then unfixed saved failures, then one violation per title, then other problems. */
@@ -50,7 +55,12 @@ export function findingsOf(terminal: Terminal, report: CampaignReport): Campaign
   if (harm !== undefined) {
     const { property, seen } = harm.failure.violation;
     const summary = printable(`${harmVerdictOf(harm.failure)}: ${seen}`);
-    findings.push({ ...findingOf(harm.failure, '', harmLine(terminal, report)), name: property, summary });
+    findings.push({
+      ...findingOf(harm.failure, '', harmLine(terminal, report)),
+      name: property,
+      summary,
+      file: harm.smallFile ?? harm.file,
+    });
   }
   if (broken !== undefined) {
     const command = brokenSeedLine(terminal, scenario, broken, options);
@@ -89,17 +99,20 @@ function violation(terminal: Terminal, report: CampaignReport, failures: Failure
   const count = describeFailed(report.result, failures);
   // A nondeterministic seed may not fail again.
   if (failure === undefined) return { kind: 'violation', name: title, summary: count, details: count, command };
-  return findingOf(failure, count, command);
+  const key = keyOfFailure(failures[0]);
+  return { ...findingOf(failure, count, command), file: report.smallFiles.get(key) ?? report.files.get(key) };
 }
 
 function findingOf(failure: Failure, headline: string, command: string): CampaignFinding {
-  const { expected, seen } = failure.violation;
+  const { expected, seen, about = [] } = failure.violation;
+  const thrown = about.find((fact): fact is ThrownFact => fact.type === 'thrown');
   return {
     kind: 'violation',
     name: titleOf(failure.violation),
     summary: printable(`${headline}: expected ${expected}; saw ${seen}`),
-    details: describeFailure(failure, undefined),
+    details: describeFailure(failure, undefined, { showsDetails: true }),
     command,
     story: failure.story === undefined ? [] : storyInLines(failure.story),
+    place: failure.story?.focus?.place ?? thrown?.place,
   };
 }

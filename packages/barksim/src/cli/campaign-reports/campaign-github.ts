@@ -4,13 +4,17 @@
  */
 import fs from 'node:fs';
 import { escapeMarkup, PLAIN } from '@barksim/debugger';
+import type { SourcePlace } from '@barksim/sim-core';
 import { maskPrivateValues } from '@barksim/wire';
 import type { CampaignReport, CampaignReporter } from '../../output/campaign-report.ts';
-import { describeCommit } from '../../output/commit-text.ts';
+import { replayLine } from '../../output/command-lines.ts';
+import { atCommit, describeCommit } from '../../output/commit-text.ts';
 import { writeOrWarn } from '../../output/out-directory.ts';
 import { describeOutdated } from '../../output/replay-text.ts';
 import type { Terminal } from '../../output/terminal.ts';
 import { describeRefusals } from '../../output/tested-text.ts';
+import { pathInRepository } from '../../project/commit.ts';
+import { pageFileOf } from '../page/failure-page.ts';
 import { findingsOf, type CampaignFinding } from './campaign-findings.ts';
 import { describeTotals } from './campaign-text.ts';
 
@@ -24,10 +28,10 @@ export const githubReporter: CampaignReporter = {
     writeSummary(terminal, summaryOf(terminal, report, findings));
     const commit = report.commit === undefined ? [] : [`Found at ${describeCommit(report.commit)}.`];
     const { scenario, coverage } = report.result;
-    const errors = findings.slice(0, MAX_ANNOTATIONS).map(({ name, summary, story = [], command }) => {
+    const errors = findings.slice(0, MAX_ANNOTATIONS).map(({ name, summary, story = [], command, place }) => {
       const reproduce = command === undefined ? [] : [`Reproduce: ${command}`];
       const lines = [summary, ...story, ...describeRefusals(coverage), ...commit, ...reproduce];
-      return annotation('error', `${scenario}: ${name}`, lines.join('\n'));
+      return annotation('error', `${scenario}: ${name}`, lines.join('\n'), place);
     });
     const warnings = report.saved
       .filter(({ isOutdated }) => isOutdated)
@@ -37,9 +41,12 @@ export const githubReporter: CampaignReporter = {
   reportError: (scenario, message) => annotation('error', scenario, message),
 };
 
-function annotation(level: 'error' | 'warning', title: string, message: string): string {
-  const escapedTitle = escapeData(title).replaceAll(':', '%3A').replaceAll(',', '%2C');
-  return `::${level} title=${escapedTitle}::${escapeData(message)}`;
+function annotation(level: 'error' | 'warning', title: string, message: string, place?: SourcePlace): string {
+  const file = place && pathInRepository(place.file);
+  const properties = Object.entries({ title, ...(file !== undefined && { file, line: String(place!.line) }) }).map(
+    ([name, value]) => `${name}=${escapeData(value).replaceAll(':', '%3A').replaceAll(',', '%2C')}`,
+  );
+  return `::${level} ${properties.join(',')}::${escapeData(message)}`;
 }
 
 function escapeData(text: string): string {
@@ -57,13 +64,28 @@ function summaryOf(terminal: Terminal, report: CampaignReport, findings: readonl
   const uncovered = report.uncovered.length === 0 ? [] : [`Not covered: ${report.uncovered.join(', ')}`];
   const refusals = describeRefusals(report.result.coverage);
   const figures = [describeTotals({ ...terminal, style: PLAIN }, report), ...refusals, ...uncovered].join('\n');
-  const sections = findings.map(({ name, summary, details, command }) => {
+  const sections = findings.flatMap((finding) => {
+    const { name, summary, details } = finding;
     const title = `<b>${escapeMarkup(name)}</b>: ${escapeMarkup(summary)}`;
     const folded = `<details><summary>${title}</summary>\n\n${preformatted(details)}\n\n</details>`;
-    return command === undefined ? folded : `${folded}\n\n${preformatted(command)}`;
+    return [folded, ...describeReproduction(terminal, report, finding)];
   });
   const title = `### barksim: ${report.result.scenario}`;
   return `${[title, preformatted(figures), ...sections].join('\n\n')}\n\n`;
+}
+
+/** Says how to see the run that the summary describes. Its seed alone gives the longer run from before shrinking. */
+function describeReproduction(terminal: Terminal, report: CampaignReport, finding: CampaignFinding): string[] {
+  const { command, file } = finding;
+  const rerun = command === undefined ? [] : [preformatted(command)];
+  if (file === undefined) return rerun;
+  const page = report.hasPages ? `open <code>${escapeMarkup(pageFileOf(file))}</code> or ` : '';
+  return [
+    `To see this run, download the job's failure files, and ${page}replay it:`,
+    preformatted(atCommit(report.commit, replayLine(terminal, file))),
+    'Without those files, you can rerun the seed, which gives the run before any shrinking:',
+    ...rerun,
+  ];
 }
 
 function preformatted(text: string): string {

@@ -33,7 +33,7 @@ import { findingsOf } from './campaign-findings.ts';
 import { faultTable, withoutFaults } from './fault-table.ts';
 import { describeHarm } from './harm-text.ts';
 
-export const SHOWN_PER_TITLE = 3;
+const SHOWN_PER_TITLE = 3;
 
 export const textReporter: CampaignReporter = {
   isDocument: false,
@@ -141,8 +141,9 @@ function describeVerdict(style: Terminal['style'], result: CampaignResult): stri
 }
 
 function firstFailure(terminal: Terminal, report: CampaignReport): string {
+  const options = { ...terminal, showsDetails: report.showsDetails };
   const saved = report.saved.find(({ failure }) => failure !== undefined);
-  if (saved?.failure !== undefined) return describeFailure(saved.failure, replayLine(terminal, saved.file), terminal);
+  if (saved?.failure !== undefined) return describeFailure(saved.failure, replayLine(terminal, saved.file), options);
   const first = failuresByTitle(report.result)
     .flat()
     .find(({ failure }) => failure !== undefined);
@@ -150,7 +151,7 @@ function firstFailure(terminal: Terminal, report: CampaignReport): string {
   const file = report.files.get(keyOfFailure(first));
   const command = reproduceLine(terminal, report, first);
   return [
-    describeFailure(first.failure, command, terminal),
+    describeFailure(first.failure, command, options),
     ...(file === undefined ? [] : shrinkFurtherLines(terminal, file, first.failure)),
   ].join('\n');
 }

@@ -28,7 +28,7 @@ export function describeHarm(terminal: Terminal, report: CampaignReport): string
   const end = failure.violation.harm === undefined ? 'it fails' : 'the harm is done';
   return [
     `${verdict} This run ignores internal invariants and continues until ${end}:\n`,
-    describeFailure(failure, command, { ...terminal, showsFingerprint: false }),
+    describeFailure(failure, command, { ...terminal, showsFingerprint: false, showsDetails: report.showsDetails }),
     ...(file === undefined ? [] : shrinkFurtherLines(terminal, file, failure)),
   ].join('\n');
 }

@@ -113,11 +113,8 @@ function isFailure(run: Failure | SavedRun): run is Failure {
   return run.violation !== undefined;
 }
 
-/**
- * Strips the fields that a page doesn't need. It shows every event, so `lastEvents` is redundant, and server recordings
- * must stay out because they aren't masked.
- */
-function savedRunOf({ lastEvents: _lastEvents, ...saved }: SavedRun & Partial<Failure>): SavedRun {
+/** Strips the server recordings, which must stay out of a page because they aren't masked. */
+function savedRunOf(saved: SavedRun): SavedRun {
   return { ...saved, plan: withoutServerRecordings(saved.plan) };
 }
 

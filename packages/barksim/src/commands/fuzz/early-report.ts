@@ -1,8 +1,9 @@
 /** Announces violations and their files as soon as they're found, because the final report may take minutes. */
 import { printable, wrapped } from '@barksim/debugger';
-import type { CampaignProgress, SeedOptions, ViolatingSeed } from '@barksim/fuzzer';
+import type { CampaignProgress, CampaignResult, SeedOptions, ViolatingSeed } from '@barksim/fuzzer';
 import { counted, NO_FAULTS } from '@barksim/sim-core';
 import { failingSeedLine, replayLine, shrinkLine } from '../../output/command-lines.ts';
+import { describeRemarks } from '../../output/remarks-text.ts';
 import type { Terminal } from '../../output/terminal.ts';
 
 export class EarlyReport {
@@ -42,14 +43,25 @@ export class EarlyReport {
     return `  Saved. To see what happened: ${replayLine(this.#terminal, file)}`;
   }
 
+  /** Returns the campaign's verdict and its warnings, which are known long before the failures have been shrunk. */
+  addResult({ seedsRun, remarks }: CampaignResult): string {
+    this.#seedsRun = seedsRun;
+    const warnings = remarks.filter(({ kind }) => kind === 'warning');
+    const terminal = { style: this.#terminal.errorStyle, width: this.#terminal.width };
+    return [`${this.#describeTotals()}. The full report follows.`, ...describeRemarks(terminal, warnings)].join('\n');
+  }
+
+  #describeTotals(): string {
+    return `${this.#scenario}: ${counted(this.#violations.size, 'finding')} in ${counted(this.#seedsRun, 'seed')}`;
+  }
+
   update({ seedsRun }: CampaignProgress): void {
     this.#seedsRun = seedsRun;
   }
 
   /** Returns a short summary to print if a signal leaves no time for the full report. */
   summarize(): string {
-    const findings = counted(this.#violations.size, 'finding');
-    const totals = `${this.#scenario}: ${findings} in ${counted(this.#seedsRun, 'seed')} (interrupted)`;
+    const totals = `${this.#describeTotals()} (interrupted)`;
     const saved = [...this.#files.values()].map(
       (file) => `Saved: ${printable(file)}\n  To shrink it: ${shrinkLine(this.#terminal, file)}`,
     );

@@ -50,7 +50,10 @@ export async function explainFailure(
 /** Adds the events that explain a failure. If `recordings` is set, also collects data for the HTML report. */
 async function findCause(failure: Failure, file: string | undefined, options: ExplainOptions): Promise<Failure> {
   const { scenario, recordings, signal } = options;
-  if (recordings === undefined || file === undefined || signal.aborted) return addStory(scenario, failure, signal);
+  // Starvation can only be found in a run of its own.
+  const needsOwnRun = failure.plan.liveness !== undefined;
+  if (recordings === undefined || file === undefined || needsOwnRun || signal.aborted)
+    return addStory(scenario, failure, signal);
   // Don't let an error block the report. It will come up again when the page is written.
   const recording = await callFromEventLoop(() => precomputeRun(scenario, failure, () => {})).catch(() => undefined);
   if (recording?.story === undefined) return addStory(scenario, failure, signal);

@@ -28,7 +28,6 @@ import {
   type ViolatingSeed,
 } from '@barksim/fuzzer';
 import { CampaignReports, REPORT_OPTIONS } from '../../cli/campaign-reports/campaign-reports.ts';
-import { SHOWN_PER_TITLE } from '../../cli/campaign-reports/campaign-text.ts';
 import { defineCommand, type CommandContext } from '../../cli/command.ts';
 import { untilInterrupted } from '../../cli/interruption.ts';
 import { runLimited } from '../../cli/limited-run.ts';
@@ -206,6 +205,10 @@ async function fuzz(catalog: Catalog, plan: FuzzPlan): Promise<ExitStatus> {
   const seedLimitMillis = args['seed-time'];
   // Don't shrink a nondeterministic scenario, because the result wouldn't be reproducible.
   const shrinks = args.shrink && result.nondeterministic.length === 0;
+  if (shrinks && result.failures.length > 0 && !signal.aborted) {
+    printError(terminal, early.addResult(result));
+    plan.leaveSummary(early.summarize());
+  }
   // If only some of the threads fit in memory, the shrinker must not wake the unused ones.
   const keepsPool = shrinks && !signal.aborted && plan.pool?.threadCount === plan.workers;
   const pool = keepsPool ? plan.pool : undefined;
@@ -222,6 +225,7 @@ async function fuzz(catalog: Catalog, plan: FuzzPlan): Promise<ExitStatus> {
     files,
     smallFiles,
     harm,
+    hasPages: args.out !== undefined,
     commit,
     options,
     workers: plan.workers,
@@ -339,7 +343,7 @@ function runPlan(plan: FuzzPlan, files: Map<string, string>, early: EarlyReport)
         if (text === undefined) return;
         progress.print(text);
         plan.leaveSummary(early.summarize());
-        // Save it now. `onFailure` saves it again with the last events, but that takes another run.
+        // Save it now, because `onFailure` only comes after another run.
         save(violation);
       },
       onFailure: save,
@@ -382,7 +386,7 @@ async function explainFirstFailures(
   return { failures, smallFiles };
 }
 
-/** Writes an HTML page for the first few failures of each finding. Hundreds of similar pages would waste space. */
+/** Writes an HTML page for each finding. `view` makes one for any other seed. */
 async function writePages(
   plan: FuzzPlan,
   { result, files, smallFiles, harm }: Pick<CampaignReport, 'result' | 'files' | 'smallFiles' | 'harm'>,
@@ -391,7 +395,7 @@ async function writePages(
   const { terminal } = plan;
   // For scenarios with processes, skip the unshrunk run, which is slow to render. `view` still shows both runs.
   const runsPerPage = hasCostlyRuns(plan.scenario) ? 1 : 2;
-  const named = failuresByTitle(result).flatMap((failures) => failures.slice(0, SHOWN_PER_TITLE));
+  const named = failuresByTitle(result).map(([first]) => first);
   const keys = named.filter(({ failure }) => failure !== undefined).map(keyOfFailure);
   const saved = keys.map((key) => ({ file: files.get(key), smallFile: smallFiles.get(key) }));
   for (const { file, smallFile } of [...saved, ...(harm?.found ? [harm.found] : [])]) {

@@ -1,12 +1,13 @@
 /** `barksim replay <folder>`: replays a capture from a real cluster and checks its scenario's properties. */
 import { describeFailure, withStory } from '@barksim/debugger';
 import { asHarnessError } from '@barksim/project';
-import { failureOf, FOLLOWS_CAPTURE, formatMicros, LAST_EVENTS_KEPT, runSeed, type RunReport } from '@barksim/sim-core';
+import { failureOf, FOLLOWS_CAPTURE, formatMicros, runSeed, type RunReport } from '@barksim/sim-core';
 import { readCapture } from '../../cli/capture-folder.ts';
 import type { CommandContext } from '../../cli/command.ts';
 import { runLimited } from '../../cli/limited-run.ts';
 import { EXIT, type ExitStatus } from '../../exit-status.ts';
 import { replayLine } from '../../output/command-lines.ts';
+import { describeLastEvents } from '../../output/last-events.ts';
 import { Narration, tracingFor } from '../../output/narration.ts';
 import { saveFailure } from '../../output/out-directory.ts';
 import { print, printError, printJson } from '../../output/terminal.ts';
@@ -25,7 +26,7 @@ export async function replayCapture(
   const trace = args.trace === undefined ? undefined : new TraceFile(args.trace);
   const narration = args.notes === true ? new Narration() : undefined;
   const report = await runLimited({ ...run, trace, limitMillis: args['seed-time'] }, () =>
-    runSeed(scenario, seed, { ...options, lastEvents: LAST_EVENTS_KEPT, ...tracingFor({ trace, narration }) }),
+    runSeed(scenario, seed, { ...options, ...tracingFor({ trace, narration }) }),
   )
     .catch(asHarnessError(`cannot replay ${folder}`))
     .finally(() => narration?.print(terminal, run));
@@ -33,11 +34,14 @@ export async function replayCapture(
   const verdict = violations[0]?.property === FOLLOWS_CAPTURE ? 'inconclusive' : report.verdict;
   const failure = verdict === 'violation' ? withStory(scenario, failureOf(scenario, report)!) : undefined;
   const file = failure && saveFailure(terminal, args.out ?? run.failures, failure);
-  const shown = { ...terminal, events: args.events };
   if (args.json === true)
     printJson(terminal, { scenario: scenario.name, verdict, violations, events, file: file ?? null });
   else if (failure === undefined) print(terminal, describeEnd(report));
-  else print(terminal, describeFailure(failure, replayLine(terminal, file ?? folder), shown));
+  else {
+    const appendix = await describeLastEvents(terminal, scenario, failure, args.events);
+    const shown = { ...terminal, appendix, showsDetails: args.details };
+    print(terminal, describeFailure(failure, replayLine(terminal, file ?? folder), shown));
+  }
   return trace?.report(terminal, EXIT[verdict]) ?? EXIT[verdict];
 }
 

@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { performance } from 'node:perf_hooks';
 import type { InferredOptionTypes } from 'yargs';
-import { payloadDescriberOf, replayWithBreak, targetOfFailure, wrapped } from '@barksim/debugger';
+import { replayWithBreak, targetOfFailure, wrapped } from '@barksim/debugger';
 import { asHarnessError, UsageError } from '@barksim/project';
 import { callFromEventLoop, replayOptions, type Failure, type Scenario } from '@barksim/sim-core';
 import { isCaptureFolder } from '../../cli/capture-folder.ts';
@@ -11,6 +11,7 @@ import { readFailure, readFailureToReplay, type FailureWithScenario } from '../.
 import { runLimited } from '../../cli/limited-run.ts';
 import { SCENARIO_OPTIONS, withScenarioOptions } from '../../cli/named-scenario.ts';
 import {
+  DETAILS_OPTION,
   EVENTS_OPTION,
   FILE_ARGUMENT,
   JSON_OPTION,
@@ -22,6 +23,7 @@ import {
 import { EXIT, REPLAY_STATUS, type ExitStatus } from '../../exit-status.ts';
 import { asInteger, asPath, parseValue } from '../../input/option-values.ts';
 import { describeDivergence } from '../../output/divergence-text.ts';
+import { describeLastEvents } from '../../output/last-events.ts';
 import { Narration } from '../../output/narration.ts';
 import { checkOutDirectory, saveFailure } from '../../output/out-directory.ts';
 import { withRunProgress } from '../../output/progress.ts';
@@ -40,9 +42,9 @@ const OPTIONS = {
   'inspect-brk': {
     type: 'string',
     requiresArg: false,
-    conflicts: ['trace', 'notes', 'events', 'seed-time', 'out', 'json', 'renew'],
+    conflicts: ['trace', 'notes', 'events', 'details', 'seed-time', 'out', 'json', 'renew'],
     describe:
-      'Wait for a debugger such as Chrome, then stop at the likely cause. Use --inspect-brk=N to stop at event N',
+      'Wait for a debugger such as Chrome, then stop where `debug` opens. Use --inspect-brk=N to stop at event N',
   },
   renew: {
     type: 'boolean',
@@ -57,6 +59,7 @@ const OPTIONS = {
   trace: TRACE_OPTION,
   notes: NOTES_OPTION,
   events: EVENTS_OPTION,
+  details: { ...DETAILS_OPTION, describe: 'Print events in full instead of shortening them to two lines' },
   'seed-time': SEED_TIME_OPTION,
   out: {
     ...OUT_OPTION,
@@ -119,14 +122,13 @@ async function replay(terminal: Terminal, read: FailureWithScenario, args: Repla
   const other = similar && (await saveSimilar(terminal, scenario, similar.failure, args));
   // A similar run doesn't count, because it may show another bug.
   const isRenewed = args.renew === true ? replayed.outcome === 'reproduced' : undefined;
-  if (isRenewed === true) renewFile(file);
+  if (isRenewed === true) renewFile(file, replayed.isSameRun ? replayed.failure?.story : undefined);
   const report = { saved: failure, file, replay: replayed, commit: currentCommit(), other, similarCount, isRenewed };
   if (args.json === true) printJson(terminal, replayAsJson(report, Math.round(performance.now() - startedAt)));
-  else
-    print(
-      terminal,
-      describeReplay({ ...terminal, events: args.events, describe: payloadDescriberOf(scenario, failure) }, report),
-    );
+  else {
+    const appendix = await describeLastEvents(terminal, scenario, other?.failure ?? replayed.failure, args.events);
+    print(terminal, describeReplay({ ...terminal, appendix, showsDetails: args.details }, report));
+  }
   if (replayed.divergence !== undefined) printError(terminal, describeDivergence(terminal, replayed.divergence));
   if (args['save-files'] !== undefined) {
     const sentence = await saveFiles(scenario, other?.failure ?? replayed.failure, args['save-files']);
@@ -162,7 +164,7 @@ async function replayInInspector(
   (await import('@barksim/processes')).keepSourceMaps();
   const breakAt =
     typed === ''
-      ? Math.max(1, (await addStory(scenario, failure)).story?.focus?.eventIndex ?? 1)
+      ? Math.max(1, ((await addStory(scenario, failure)).story?.focus ?? failure.violation).eventIndex)
       : parseValue('--inspect-brk', typed, asInteger(1, failure.events));
   const target = targetOfFailure(scenario, failure);
   const announce = (line: string): void => printError(terminal, line);

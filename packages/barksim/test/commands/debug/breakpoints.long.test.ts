@@ -84,17 +84,16 @@ it('stops at breakpoints and debugger statements without changing the run', asyn
   expect(output).toContain('The run ended with a violation of one order');
 });
 
-it('stops in the marked event by default', async () => {
-  const { story } = JSON.parse(fs.readFileSync(path.join(workingDirectory(), failureFile()), 'utf8'));
+it('stops in the marked event or at the violation by default', async () => {
+  const { story, violation } = JSON.parse(fs.readFileSync(path.join(workingDirectory(), failureFile()), 'utf8'));
   const { output } = await debug('--inspect-port=0', '--inspect-brk');
-  expect(output).toContain(`Stopping in event ${story.focus.eventIndex},`);
+  expect(output).toContain(`Stopping in event ${(story.focus ?? violation).eventIndex},`);
 });
 
 it("skips earlier breakpoints and stops in the user's code at the requested event", async () => {
-  const { lastEvents } = JSON.parse(fs.readFileSync(path.join(workingDirectory(), failureFile()), 'utf8'));
-  const { i: event } = (lastEvents as { i: number; data: unknown }[]).find(({ data }) =>
-    String(data).startsWith('order /b'),
-  )!;
+  await barksim(['replay', failureFile(), '--trace', 'trace.jsonl']);
+  const lines = fs.readFileSync(path.join(workingDirectory(), 'trace.jsonl'), 'utf8').split('\n');
+  const { i: event } = JSON.parse(lines.find((line) => line.includes('"data":"order /b'))!);
   const { stops, output } = await debug('--inspect-port=0', `--inspect-brk=${event}`);
   expect(stops).toEqual([at('src/server.ts', 10, 'request'), ...stopsOfRequest()]);
   expect(output).toContain(`Stopping in event ${event}, on server, at `);

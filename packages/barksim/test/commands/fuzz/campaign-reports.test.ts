@@ -1,10 +1,10 @@
 import path from 'node:path';
 import { XMLParser, XMLValidator } from 'fast-xml-parser';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { workingDirectory } from '../../../../../testing/test-kit.ts';
+import { linkPackages, SLOW, workingDirectory, writeProject } from '../../../../../testing/test-kit.ts';
 import { githubReporter } from '../../../src/cli/campaign-reports/campaign-github.ts';
 import { junitReporter } from '../../../src/cli/campaign-reports/campaign-junit.ts';
-import { barksim } from '../../support/run-barksim.ts';
+import { barksim, inShell } from '../../support/run-barksim.ts';
 import { FAILING, readProjectFile, writeTinyProject } from '../../support/tiny-project.ts';
 
 beforeEach(writeTinyProject);
@@ -37,6 +37,7 @@ describe('reporters', () => {
       expect.stringMatching(new RegExp(`^${headline}.*%0A#\\d+ .*%0AReproduce: .* run ticks --seed 0 --bug skips$`)),
     ]);
     expect(readProjectFile('summary.md')).toMatch(/^### barksim: ticks\n\n<pre>ticks with bug skips planted/);
+    expect(readProjectFile('summary.md')).toMatch(/<pre>barksim replay \S+seed-0\S*\.json<\/pre>/);
     expect(JSON.parse(readProjectFile('result.json')).failures).toHaveLength(6);
     const { testsuite } = parseXml(readProjectFile('reports/barksim.xml'));
     expect(testsuite).toMatchObject({ name: 'ticks', tests: '2', failures: '1', errors: '0' });
@@ -45,6 +46,27 @@ describe('reporters', () => {
     expect(property.failure['#text']).toMatch(
       /^Violated: counts ticks.*Reproduce: .* run ticks --seed 0 --bug skips$/s,
     );
+  });
+
+  it.each([
+    ['a process', "throw new Error('no');", '', 'server.js,line=2'],
+    ['a step', '', "workload: { read() { throw new Error('no'); } },", 'app.sim.mjs,line=4'],
+    ['a final check', '', "finalCheck() { throw new Error('no'); },", 'app.sim.mjs,line=4'],
+  ])("annotate the line where %s throws, from the repository's root", SLOW, async (_what, code, test, place) => {
+    writeProject({
+      'api/package.json': {},
+      'api/server.js': `require('http').createServer().listen(80);\n${code}`,
+      'api/app.sim.mjs': `import { defineScenario, nodeProcess } from 'barksim';
+        export default defineScenario({
+          name: 'app', nodes: { app: nodeProcess('server.js') }, recoversWithin: '5s',
+          ${test}
+        });`,
+    });
+    linkPackages(['barksim']);
+    inShell('git init');
+    const args = ['fuzz', 'app.sim.mjs', '--seeds', '1', '--no-shrink', '--reporter', 'github'];
+    const { stdout } = await barksim(args, { directory: 'api' });
+    expect(stdout).toContain(`,file=api/${place}::`);
   });
 
   it('report a seed that cannot run as a campaign error', async () => {

@@ -44,7 +44,9 @@ describe('the commit', () => {
     const { stdout } = await barksim([...CAMPAIGN, ...reporters], { directory: 'origin', env });
     const command = /^To reproduce on another machine:\n {2}(.*)$/m.exec(stdout)![1]!;
     expect(/^::error .*/m.exec(stdout)![0]).toContain(command);
-    expect(readProjectFile('summary.md').replaceAll('&amp;', '&')).toContain(`</details>\n\n<pre>${command}</pre>`);
+    expect(readProjectFile('summary.md').replaceAll('&amp;', '&')).toContain(
+      `before any shrinking:\n\n<pre>${command}</pre>`,
+    );
     const { commit, failures } = JSON.parse(readProjectFile('result.json'));
     expect(commit).toEqual({ hash, isDirty: false });
     expect(JSON.parse(readProjectFile(`origin/${failures[0].file}`)).commit).toEqual(commit);

@@ -44,9 +44,9 @@ async function fuzz() {
 
 beforeEach(() => writeProject(FILES));
 
-it('fuzz reports seed 1 with its story after 9 runs, and a second command skips the profiling run', async () => {
-  // no-faults, its wiped variant, two seeds, the repetition, two for the story, and the seed without its fault.
-  const runs = Array.from({ length: 8 }, () => '<run>');
+it('fuzz reports seed 1 with its story after 8 runs, and a second command skips the profiling run', async () => {
+  // no-faults, two seeds, the repetition, two for the story, and the seed without its fault.
+  const runs = Array.from({ length: 7 }, () => '<run>');
   const first = await fuzz();
   expect(first.stderr).toMatch(/^Seed 1 fails: finalCheck\n {2}AssertionError: [^]* run shop --seed 1$/m);
   expect(failureFilesIn('sim/failures')).toHaveLength(1);

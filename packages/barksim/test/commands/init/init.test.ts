@@ -86,7 +86,7 @@ it('runs fixed seeds and saved failures on pull requests, and new seeds every ni
   const pullRequest = parsed(await barksim(argumentsFor('pull_request', '1')));
   expect(pullRequest.seedsRun).toBe(100);
   expect(pullRequest.saved).toMatchObject([{ property: null }]);
-  expect(workflow).toMatch(/--seeds 100 --out .*\n.*\n +timeout-minutes: 15\n/);
+  expect(workflow).toMatch(/--seeds 100 --bail --out .*\n.*\n +timeout-minutes: 15\n/);
   const night = await barksim([
     ...argumentsFor('schedule', '7'),
     '--bug',
