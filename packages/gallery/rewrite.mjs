@@ -53,11 +53,10 @@ function passesCheck(id) {
   return spawnSync(process.execPath, [MAIN, 'gallery', id, '--check']).status === 0;
 }
 
-/** Whether the file still has the same run, and its story has the same wording. */
+/** Whether the file still has the same run. */
 function replaysExactly(file, folder) {
-  const { saved, fingerprint, violations, story } = resultOf('replay', file, `--out=${folder}`);
-  if (fingerprint !== saved.fingerprint || violations.length === 0) return false;
-  return readJson(file).story.lines.every(({ eventIndex, text }, index) => story[index] === `#${eventIndex} ${text}`);
+  const { saved, fingerprint, violations } = resultOf('replay', file, `--out=${folder}`);
+  return fingerprint === saved.fingerprint && violations.length > 0;
 }
 
 /** Returns a defect's failure file, after renewing it if necessary. */
@@ -65,9 +64,13 @@ function renewDefect(id, folder) {
   const file = path.resolve('failure.json');
   const old = fs.existsSync(file) ? readJson(file) : undefined;
   const shrink = (large) => resultOf('shrink', large, `--out=${folder}`).file;
-  if (old !== undefined && replaysExactly(file, folder) && passesCheck(id)) return file;
+  if (old !== undefined && replaysExactly(file, folder) && passesCheck(id)) {
+    // This updates the story.
+    barksim('replay', file, '--renew');
+    return file;
+  }
   const small = (old && shrink(file)) ?? shrink(findFailure(id, old?.violation.property, folder));
-  fs.writeFileSync(file, `${JSON.stringify({ ...readJson(small), lastEvents: [] }, undefined, 2)}\n`);
+  fs.copyFileSync(small, file);
   checkEntry(id);
   return file;
 }
