@@ -2,13 +2,9 @@
 import {
   callOptions,
   checkArguments,
-  nodeKindsOf,
   rememberCaller,
-  SECOND,
-  SeededStreams,
   type Counts,
   type Harms,
-  type Learning,
   type Micros,
   type Plan,
   type PlantedBug,
@@ -24,13 +20,11 @@ import { ALL_CHECKS, Definition, type Sample } from './definition.ts';
 import { drawPlan, drawWithoutFaults, withLiveness } from './plans/draw-plan.ts';
 import { checkExplorable, exploreScope } from './explore-scope.ts';
 import type { Groups } from './groups.ts';
-import { PROFILING_SEED, runProfiling, type ProfilingSetup } from './profiling-run.ts';
+import { createLearning } from './learning.ts';
 import { allowsBranches, roundScopeOf, survivorsOf } from './plans/round-scope.ts';
 import { describeAssumptions, describeUntried } from './random-faults/explain-faults.ts';
 import type { ScenarioOptions } from './scenario-options.ts';
 import { endFaultsEarlier, fewerNodes, startPhaseEarlier } from './simplifications.ts';
-
-const SHORT_PROFILING_RUN: Micros = 2 * SECOND;
 
 // Set this on load, because `nodeProcess()` and the like check their options before `defineScenario` is called.
 maskValuesWith(maskOption);
@@ -85,19 +79,7 @@ function describe(definition: Definition): Scenario {
   let bugs: readonly PlantedBug[] | undefined;
   const describeBugs = (): readonly PlantedBug[] => definition.bugs.describe(() => sample().checks.propertyNames);
   const builder = new SpecBuilder(definition);
-  const learning: Learning = {
-    get profile() {
-      return definition.learned;
-    },
-    set profile(profile) {
-      definition.learned = profile;
-    },
-    learn: (hasFaults = true) => learn(definition, scenario, hasFaults),
-    runProfiling: () =>
-      callOptions(locate, () =>
-        (definition.extension?.runProfiling ?? runProfiling)(profilingSetup(definition, scenario)),
-      ),
-  };
+  const learning = createLearning(definition, () => scenario);
   const scenario: Scenario = {
     name,
     summary: description.split('\n', 1)[0]!,
@@ -144,7 +126,8 @@ function describe(definition: Definition): Scenario {
     learning,
     draw: (streams, purpose = ALL_CHECKS) => callOptions(locate, () => drawPlan(definition, streams, purpose)),
     drawSettings: (streams) => callOptions(locate, () => definition.drawRun(streams)),
-    drawWithoutFaults: (streams) => callOptions(locate, () => drawWithoutFaults(definition, streams)),
+    drawWithoutFaults: (streams, options) =>
+      callOptions(locate, () => drawWithoutFaults(definition, streams, options?.isTimed)),
     roundScopeOf(plan) {
       learning.learn();
       return allowsBranches(definition) ? roundScopeOf(definition, plan) : undefined;
@@ -188,26 +171,6 @@ function findUntried(definition: Definition, coverage: Counts): string | undefin
     : undefined;
   const described = { nodes: cluster.faultTargets(allowed.on), serverGroups: cluster.serverGroups };
   return describeUntried(allowed, described, profiled, coverage);
-}
-
-function learn(definition: Definition, scenario: Scenario, hasFaults: boolean): void {
-  definition.sample();
-  if (definition.driver === undefined && !(hasFaults && definition.faults.isDrawn)) return;
-  const find = definition.extension?.learn ?? runProfiling;
-  definition.learned ??= callOptions(definition.locate, () => find(profilingSetup(definition, scenario)));
-}
-
-/**
- * Sets up the profiling run. A short run is enough if we only need to learn which timeouts the state machines use,
- * because they set their timers soon after booting.
- */
-function profilingSetup(definition: Definition, scenario: Scenario): ProfilingSetup {
-  const isLong = definition.faults.learnsFromWholeRun || nodeKindsOf(scenario).some(({ reportsCalls }) => reportsCalls);
-  const streams = new SeededStreams(PROFILING_SEED);
-  const idle = { settings: definition.drawRun(streams).settings, faults: [] };
-  const plan = definition.driver?.addProfilingWork(idle, streams) ?? idle;
-  const untilMicros = Math.min(isLong ? Infinity : SHORT_PROFILING_RUN, definition.durationOf(plan));
-  return { scenario, plan, cluster: definition.clusterFor(plan), untilMicros };
 }
 
 function earliestEndOf(definition: Definition, builder: SpecBuilder, plan: Plan): Micros {

@@ -8,6 +8,7 @@ import {
   type Extension,
   type Micros,
   type Plan,
+  type Profile,
   type RandomStreams,
   type Rule,
   type Simplification,
@@ -19,7 +20,7 @@ import type { RuleFacts } from './checks/end-rules.ts';
 import type { Cluster, ClusterFor, DriverNode } from './cluster.ts';
 import type { FaultOptions } from './faults.ts';
 import { checkProgram, programsIn, type GroupProgram, type Groups, type PlacedProgram } from './groups.ts';
-import type { ProfilingSetup } from './profiling-run.ts';
+import type { Profiled, ProfilingSetup } from './profiling-run.ts';
 import type { FaultExtension, FaultPlan } from './random-faults/fault-plan.ts';
 import type { FaultTargets } from './random-faults/fault-targets.ts';
 import type { ScenarioOptions } from './scenario-options.ts';
@@ -60,9 +61,9 @@ export interface ScenarioExtension extends Extension, FaultExtension {
    */
   readSubject(rule: Rule, subject: string, findGroups: (wanted: string) => readonly string[]): NamedSubject | undefined;
   /** Performs the profiling run, or loads its result from the cache. */
-  learn(setup: ProfilingSetup): ActivityProfile;
-  /** Repeats the profiling run without using the cache, to check that it is deterministic. */
-  runProfiling(setup: ProfilingSetup): ActivityProfile;
+  learn(setup: ProfilingSetup): Profiled;
+  /** Removes the profile from the cache. */
+  forget(setup: ProfilingSetup): void;
   /** Returns the plan fields that record the behavior seen in the profiling run. */
   usualBehavior(): Partial<Plan>;
 }
@@ -88,8 +89,8 @@ export interface Driver extends DriverNode {
   addWorkForFaults(plan: Plan): Plan;
   /** If the plan has a fault at a node's first boot, postpones everything else until that is over. */
   delayForBoot(plan: Plan): Plan;
-  /** Draws the workload for the profiling run, when there is no profile yet. */
-  addProfilingWork(plan: Plan, streams: RandomStreams): Plan;
+  /** Draws the profiling run's workload. Until there is a `profile`, it lacks whatever `learn` adds to it. */
+  addProfilingWork(plan: Plan, streams: RandomStreams, profile: Profile | undefined): Plan;
   plannedEndOf(plan: Plan): Micros;
   /** Whether the group is exempt from a built-in rule. */
   isExempt(rule: Rule, group: string | undefined): boolean;

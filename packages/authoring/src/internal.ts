@@ -10,7 +10,7 @@ export { DURATION, limitToMicros, toMicros } from './duration.ts';
 export type { Driver, ExtendedScenario, ExtendingProgram, NamedSubject, ScenarioExtension } from './extension.ts';
 export type { FaultPlan } from './random-faults/fault-plan.ts';
 export { LONG_GRACE_PERIOD_MICROS } from './recovery.ts';
-export { forward, ProfilingRun, type ProfilingSetup } from './profiling-run.ts';
+export { forward, ProfilingRun, type Profiled, type ProfilingSetup } from './profiling-run.ts';
 export { runMixOf } from './random-faults/draw-run-faults.ts';
 export { withGenerator } from './random-faults/kinds/built-in.ts';
 export { drawKind, type AddedFaultKind } from './random-faults/kinds/generator.ts';

@@ -4,8 +4,8 @@
  */
 import {
   MILLISECOND,
+  NO_FAULTS,
   nodeKindOf,
-  usualEndMicros,
   withWrappedHost,
   type Call,
   type Host,
@@ -13,6 +13,8 @@ import {
   type NodeId,
   type NodeSpec,
   type Plan,
+  type RunOptions,
+  type RunReport,
   type RuntimeProbe,
   type Scenario,
   type TimerId,
@@ -21,7 +23,6 @@ import { DISK_METHODS, diskCallOf, nameRoute, OpenRun, SYNC_CALL } from '@barksi
 import type { Cluster } from './cluster.ts';
 import type { ActivityProfile, ProfiledCall } from './random-faults/profile.ts';
 
-export const PROFILING_SEED = 'timeouts';
 const DEFAULT_TIMEOUT: Micros = 100 * MILLISECOND;
 /** A timer counts as a call's timeout if the two start no more than this far apart. */
 const NEAR_MICROS: Micros = 10 * MILLISECOND;
@@ -50,24 +51,29 @@ export interface ProfilingSetup {
   /** A plan without faults. */
   readonly plan: Plan;
   readonly cluster: Cluster;
-  /** The planned end of the run. */
-  readonly untilMicros: Micros;
+  readonly options?: Pick<RunOptions, 'watchesFields'> | undefined;
 }
 
-/** A run that records the nodes' activity and skips the scenario's checks. */
+export interface Profiled<Profile = ActivityProfile> {
+  readonly profile: Profile;
+  /** The profiling run's report. Absent if the profile comes from a cache. */
+  readonly report?: RunReport;
+}
+
+/** A run that records the nodes' activity, without affecting it. */
 export class ProfilingRun extends OpenRun {
   readonly #recorder: ActivityRecorder;
 
   /** `addToProbe` is called for each node and returns extra methods for its `host.probe`. */
-  constructor({ scenario, plan, cluster }: ProfilingSetup, addToProbe?: (group: string) => object) {
+  constructor({ scenario, plan, cluster, options }: ProfilingSetup, addToProbe?: (group: string) => object) {
     const recorder = new ActivityRecorder(cluster, () => this);
     const observe = (node: NodeSpec, id: NodeId): NodeSpec =>
       recorder.observe(node, cluster.groupOf(id), addToProbe?.(cluster.groupOf(id)));
-    const build: Scenario['build'] = () => {
-      const { nodes, network, disk } = scenario.build(plan);
-      return { nodes: nodes.map(observe), network, disk };
+    const build: Scenario['build'] = (given) => {
+      const spec = scenario.build(given);
+      return { ...spec, nodes: spec.nodes.map(observe) };
     };
-    super({ ...scenario, build }, PROFILING_SEED, plan);
+    super({ ...scenario, build }, NO_FAULTS, { ...options, plan });
     this.#recorder = recorder;
   }
 
@@ -76,29 +82,29 @@ export class ProfilingRun extends OpenRun {
     const { events, fingerprint, extraWork } = this;
     return { profilingRun: { events, fingerprint }, work: events + extraWork, ...this.#recorder.activity() };
   }
-
-  get busyRoutes(): string[] {
-    return [...this.#recorder.busyRoutes];
-  }
 }
 
-/** Profiles a scenario made up of state machines. The `services` package profiles those with processes. */
-export function runProfiling(setup: ProfilingSetup): ActivityProfile {
+/**
+ * Profiles a scenario made up of state machines. Only the calls and timers up to `untilMicros` count. The `services`
+ * package profiles scenarios with processes.
+ */
+export function runProfiling(setup: ProfilingSetup, untilMicros: Micros): Profiled {
   const run = new ProfilingRun(setup);
   try {
     run.boot();
-    run.runUntil(setup.untilMicros);
-    const profile = run.profile();
-    // Timers are set early, but a message loop or the first write can come at any time, so finish the run.
-    run.runUntil(usualEndMicros(setup.scenario, setup.plan));
-    return { ...profile, diskUsers: run.profile().diskUsers, busyRoutes: run.busyRoutes };
+    run.runUntil(untilMicros);
+    const early = run.profile();
+    const report = run.finish();
+    // Timers are set early, but a message loop or the first write can come at any time.
+    const { profilingRun, diskUsers, busyRoutes } = run.profile();
+    return { profile: { ...early, profilingRun, diskUsers, busyRoutes }, report };
   } finally {
     run.dispose();
   }
 }
 
 class ActivityRecorder {
-  readonly busyRoutes = new Set<string>();
+  readonly #busyRoutes = new Set<string>();
   readonly #diskUsers = new Set<string>();
   readonly #uses = { usesNetwork: false, sendsDatagrams: false, opensConnections: false };
   readonly #contacts = new Map<string, readonly [string, string]>();
@@ -188,7 +194,7 @@ class ActivityRecorder {
         if (to !== host.id) noteCall?.({ kind: message.type, medium: 'message' });
         host[send](to, message);
         const { hops, view } = this.#run();
-        if (hops >= BUSY_HOPS) this.busyRoutes.add(nameRoute(view.kindOf(host.id), message.type));
+        if (hops >= BUSY_HOPS) this.#busyRoutes.add(nameRoute(view.kindOf(host.id), message.type));
       };
     return { send: observed('send'), sendWhenDurable: observed('sendWhenDurable') };
   }
@@ -208,7 +214,7 @@ class ActivityRecorder {
       diskUsers: [...this.#diskUsers],
       ...this.#uses,
       contacts: [...this.#contacts.values()],
-      busyRoutes: [...this.busyRoutes],
+      busyRoutes: [...this.#busyRoutes],
     };
   }
 

@@ -82,13 +82,16 @@ describe('a scenario that learns from a profiling run', () => {
   /** `lastsMicros` returns the duration of a profiling run, given the number of earlier ones. */
   function profiling(lastsMicros: (earlier: number) => number): { scenario: Scenario; countProfilingRuns(): number } {
     let count = 0;
+    const run = () => runSeed(tokenRing, NO_FAULTS, { untilMicros: lastsMicros(count++) });
     const learning: Learning = {
       profile: undefined,
-      learn: () => void (learning.profile ??= learning.runProfiling()),
-      runProfiling() {
-        const { events, fingerprint } = runSeed(tokenRing, NO_FAULTS, { untilMicros: lastsMicros(count++) });
-        return { profilingRun: { events, fingerprint } };
+      learn() {
+        if (learning.profile !== undefined) return;
+        const { events, fingerprint } = run();
+        learning.profile = { profilingRun: { events, fingerprint } };
       },
+      learnInFirstRun: () => undefined,
+      repeatProfilingRun: run,
     };
     return { scenario: { ...tokenRing, learning }, countProfilingRuns: () => count };
   }

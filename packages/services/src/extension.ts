@@ -1,6 +1,7 @@
 /** Adds the rules, faults and workload for testing services to a scenario. The engine only reaches them this way. */
 import type { ExtendedScenario, ProfilingSetup, ScenarioExtension } from '@barksim/authoring/internal';
 import type { PlacedProgram } from '@barksim/authoring/protocols';
+import { checkArguments } from '@barksim/sim-core';
 import { ServiceFaults } from './faults/targeting/service-faults.ts';
 import { SERVICE_FAULTS } from './faults/kinds/all.ts';
 import { obligationsOf } from './obligations/all.ts';
@@ -8,7 +9,7 @@ import { findBlindChecks } from './obligations/final-check.ts';
 import { findClusterGroups } from './obligations/members.ts';
 import { profileOf, type ServiceSetup } from './profile/learn-profile.ts';
 import { isUsualLine } from './profile/line-kinds.ts';
-import { findProfile, relearnProfile } from './profile/profile-cache.ts';
+import { findProfile, forgetProfile } from './profile/profile-cache.ts';
 import { USUAL_FIELDS } from './profile/usual-behavior.ts';
 import { bindGroup, findStore, noticesLoss } from './cluster-clients/http-key-value.ts';
 import { bindHosts } from './recorded-requests/bind-hosts.ts';
@@ -62,8 +63,8 @@ export function extendScenario(
     },
     work: driver && STEPS,
     namedSeeds: scenario.test?.serialRuns === true ? new SerialTrials(scenario) : undefined,
-    runProfiling: (setup) => relearnProfile(complete(setup), profileOf(scenario)),
-    learn: (setup) => findProfile(complete(setup)),
+    learn: (setup) => checkArguments(scenario.locate, () => findProfile(complete(setup))),
+    forget: (setup) => forgetProfile(complete(setup)),
     usualBehavior: () => profileOf(scenario).usual,
   };
 }

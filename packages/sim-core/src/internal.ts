@@ -5,7 +5,7 @@
 export { World } from './engine/world.ts';
 export { WorldSource } from './run/build-world.ts';
 export { limitRuns } from './engine/heartbeat.ts';
-export { MAX_WAITING_WORK, waitingWorkOf } from './engine/overtime.ts';
+export { MAX_WAITING_WORK } from './engine/overtime.ts';
 export { describeCrash, isRefusedChange } from './engine/handlers/alias-detector.ts';
 export { endTerminatedRun } from './engine/handlers/moment.ts';
 export { areGuardsInstalled, withGuards, withoutGuards } from './guards/guards.ts';

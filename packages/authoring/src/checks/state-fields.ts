@@ -1,11 +1,11 @@
 /**
  * Detects checks that read a field that never exists, such as the typo in `!state.wentback` or `!node.up`. This is only
- * enabled for plans with `watchesFields`. Each check's condition is then called an extra time, with proxies that record
- * its reads. The extra call may have side effects, so the run's other results must be ignored.
+ * enabled for plans with `watchesFields`. Each check's condition then gets proxies that record its reads. If it fails,
+ * it is called again without them. That call may have side effects, so repeat such a run before you trust its verdict.
  */
-import { KNOWN_FIELD, MISSING_FIELD, type NodeId, type ObserverFactory } from '@barksim/sim-core';
+import { DISTURBED_CHECK, KNOWN_FIELD, MISSING_FIELD, type NodeId, type ObserverFactory } from '@barksim/sim-core';
 import { mapNodes, watchReads, type NodeView, type NodeViews } from '../node-view.ts';
-import type { Checker } from './check.ts';
+import type { CheckedRun, Checker } from './check.ts';
 import { NO_OBSERVER } from './observers.ts';
 import type { Property } from './property.ts';
 
@@ -21,6 +21,7 @@ export function watchFields(checkers: readonly Checker[], groupOf: (node: NodeId
   const groups = new Map<string, GroupFields>();
   /** Nonexistent fields that checks read on the node itself rather than on its state, such as `node.up`. */
   const missingOnNodes = new Set<string>();
+  let isDisturbed = false;
 
   function fieldsOf(node: NodeId): GroupFields {
     const group = groupOf(node);
@@ -38,14 +39,16 @@ export function watchFields(checkers: readonly Checker[], groupOf: (node: NodeId
   }
 
   function watch(property: Property): Property {
-    const memory = new Map<unknown, unknown>();
     const nodes: NodeView[] = [];
     let watched: NodeViews | undefined;
     const check: Property['check'] = (views, moment, facts) => {
       watched ??= mapNodes(views, (node) => (nodes[node.id] = watchNode(node)));
-      // Ignore this result, because the proxies alone can make a condition fail, for example if it clones a state.
-      property.check(watched, { ...moment, node: moment.node && nodes[moment.node.id], memory }, facts);
-      return property.check(views, moment, facts);
+      const node = moment.node && nodes[moment.node.id];
+      if (property.check(watched, { ...moment, node }, facts) === undefined) return undefined;
+      // The proxies alone can make a condition fail, for example if it clones a state.
+      const finding = property.check(views, moment, facts);
+      isDisturbed ||= finding === undefined;
+      return finding;
     };
     return { ...property, check };
   }
@@ -58,14 +61,16 @@ export function watchFields(checkers: readonly Checker[], groupOf: (node: NodeId
       const unknown = [...groups.values()].flatMap(({ read, known }) => [...read].filter((field) => !known.has(field)));
       for (const field of [...unknown, ...missingOnNodes]) report.sometimes(MISSING_FIELD + field);
       for (const { known } of groups.values()) for (const field of known) report.sometimes(KNOWN_FIELD + field);
+      if (isDisturbed) report.sometimes(DISTURBED_CHECK);
     };
     return { ...NO_OBSERVER, onBoot: learn, afterEvent: learn, atTheEnd };
   };
 
+  const watching = (run: CheckedRun): CheckedRun => ({ ...run, watch: (property) => run.watch(watch(property)) });
   const wrap = ({ observe, deadline, ...checker }: Checker): Checker => ({
     ...checker,
-    ...(observe && { observe: (view, report, run) => observe(view, report, { ...run, watch }) }),
-    ...(deadline && { deadline: (run, observerOf) => deadline({ ...run, watch }, observerOf) }),
+    ...(observe && { observe: (view, report, run) => observe(view, report, watching(run)) }),
+    ...(deadline && { deadline: (run, observerOf) => deadline(watching(run), observerOf) }),
   });
   return [...checkers.map((each) => (each.condition === undefined ? each : wrap(each))), { observe: reportMissing }];
 }

@@ -1,13 +1,16 @@
 /** Assembles a seed's plan from its settings, its workload, and the faults that `random-faults` picks. */
 import {
   ContractError,
+  NO_FAULTS,
   precedesBoot,
   SECOND,
+  SeededStreams,
   USUAL_GRACE,
   type DrawPurpose,
   type Fault,
   type Micros,
   type Plan,
+  type Profile,
   type RandomStreams,
 } from '@barksim/sim-core';
 import { checkSupport } from '../check-options.ts';
@@ -51,12 +54,35 @@ export function drawPlan(definition: Definition, streams: RandomStreams, purpose
   return phase !== undefined && drawsPhase(phase, streams) ? withLiveness(definition, plan, streams) : plan;
 }
 
-export function drawWithoutFaults(definition: Definition, streams: RandomStreams): Plan {
+export function drawWithoutFaults(definition: Definition, streams: RandomStreams, isTimed = false): Plan {
+  const plan = drawUnavoidable(definition, streams);
+  if (isTimed || hasFaults(plan)) return delayForBoot(definition, withWork(definition, plan, streams));
+  return definition.driver?.addProfilingWork(plan, streams, definition.learned) ?? plan;
+}
+
+/**
+ * Plans the profiling run. It is the same as the `no-faults` seed, unless that has faults. It then skips the scenario's
+ * checks, because they may count on those faults.
+ */
+export function drawProfilingPlan(definition: Definition, profile?: Profile): Plan {
+  const streams = new SeededStreams(NO_FAULTS);
+  const first = drawUnavoidable(definition, streams);
+  const plan = hasFaults(first)
+    ? { settings: first.settings, faults: [], drawsNoFaults: true, skipsChecks: true }
+    : first;
+  return definition.driver?.addProfilingWork(plan, streams, profile) ?? plan;
+}
+
+/** Draws the settings, and only the faults that are part of every run. */
+function drawUnavoidable(definition: Definition, streams: RandomStreams): Plan {
   definition.sample();
   const { requiresFaults = false, faults, triggers, ...run } = definition.drawRun(streams);
   const plan = { ...run, faults: [...definition.faults.fixed, ...(requiresFaults ? faults : [])], drawsNoFaults: true };
-  const withTriggers = { ...plan, ...(requiresFaults && triggers && { triggers }) };
-  return delayForBoot(definition, withWork(definition, withTriggers, streams));
+  return { ...plan, ...(requiresFaults && triggers && { triggers }) };
+}
+
+function hasFaults({ faults, triggers = [] }: Plan): boolean {
+  return faults.length + triggers.length > 0;
 }
 
 export function withLiveness(definition: Definition, plan: Plan, streams: RandomStreams): Plan {
@@ -144,8 +170,8 @@ function drawKinds(definition: Definition, plan: Plan, streams: RandomStreams, p
   };
 }
 
-function withWork(definition: Definition, plan: Plan, streams: RandomStreams, hasFaults = false): Plan {
-  return definition.driver?.addWork(plan, streams, hasFaults) ?? plan;
+function withWork(definition: Definition, plan: Plan, streams: RandomStreams, drawsFaults = false): Plan {
+  return definition.driver?.addWork(plan, streams, drawsFaults) ?? plan;
 }
 
 /** Returns the fault settings supplied by a protocol kit such as `raftKit`, or undefined if there is no kit. */

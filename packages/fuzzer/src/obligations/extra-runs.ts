@@ -1,5 +1,6 @@
 /** Extra runs that test whether the checks can fail at all. They are excluded from the totals. */
 import {
+  DISTURBED_CHECK,
   findAcceptEntry,
   KNOWN_FIELD,
   MISSING_FIELD,
@@ -37,12 +38,18 @@ export function fieldsAfterFaults(
   if (readsStates !== true || report.faultsFired.length === 0 || report.events > MAX_WATCHED_EVENTS) return {};
   const missing = Object.entries(watchFields(report, runAgain)).filter(([name]) => name.startsWith(MISSING_FIELD));
   if (missing.length === 0) return {};
-  const usual = watchFields(runWithoutFaults({}), runWithoutFaults);
+  const usual = runWithoutFaults({ watchesFields: true }).coverage;
   return Object.fromEntries(missing.filter(([name]) => !(name.replace(MISSING_FIELD, KNOWN_FIELD) in usual)));
 }
 
-function watchFields({ plan }: RunReport, runAgain: RunAgain): Counts {
-  return runAgain({ plan: { ...plan, watchesFields: true } }).coverage;
+function watchFields({ plan, coverage }: RunReport, runAgain: RunAgain): Counts {
+  return plan.watchesFields === true ? coverage : runAgain({ plan, watchesFields: true }).coverage;
+}
+
+/** Runs a seed and watches its fields at the same time. Repeats the run if that may have changed its verdict. */
+export function runWatchingFields({ readsStates }: Scenario, run: RunAgain): RunReport {
+  const report = readsStates === true ? run({ watchesFields: true }) : undefined;
+  return report?.verdict === 'pass' && !(DISTURBED_CHECK in report.coverage) ? report : run({});
 }
 
 export function missingFields(coverage: Counts): Obligation[] {

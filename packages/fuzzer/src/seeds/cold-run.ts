@@ -20,7 +20,7 @@ export function findColdMismatch(
   cold: ColdRun,
   runWithoutFaults: () => RunReport,
 ): string | undefined {
-  const warm = cold.isProfilingRun ? learning!.runProfiling().profilingRun : runWithoutFaults();
+  const warm = cold.isProfilingRun ? learning!.repeatProfilingRun() : runWithoutFaults();
   if (warm.fingerprint === cold.fingerprint) return undefined;
   const [first, later] = [cold, warm].map(({ events, fingerprint }) => `${events} events (${fingerprint})`);
   return `the run without faults had ${first} the first time, but ${later} when it was repeated`;

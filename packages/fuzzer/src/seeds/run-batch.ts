@@ -18,7 +18,7 @@ import {
 } from '@barksim/sim-core';
 import { deferFreezing, withGuards } from '@barksim/sim-core/internal';
 import { BranchingSearch, branchOptions, RUNS_WITH_SAME_SEED } from '../branching/branching-search.ts';
-import { fieldsAfterFaults, judgeBlindChecks } from '../obligations/extra-runs.ts';
+import { fieldsAfterFaults, judgeBlindChecks, runWatchingFields } from '../obligations/extra-runs.ts';
 import { findEarlyGaps, findLateGaps } from '../obligations/first-run.ts';
 import type { SeedOptions } from '../seed-options.ts';
 import { brokenSeed, describeError, type BrokenSeed } from './broken-seed.ts';
@@ -214,8 +214,11 @@ class Batch {
     const { options, throughImmer } = this.#task;
     const strictEvents = strictEventsOf(this.#scenario, seed, this.#task);
     const chosen = this.#task.codeCoverage === true ? { ...options, codeCoverage: true } : options;
-    const run = (given: RunOptions): RunReport =>
-      found?.verdict === 'pass' && Object.keys(given).length === 0 ? found : this.#run(each, given);
+    const run = (given: RunOptions): RunReport => {
+      if (found?.verdict === 'pass' && Object.keys(given).length === 0) return found;
+      if (seed !== NO_FAULTS || given.strict === true) return this.#run(each, given);
+      return runWatchingFields(this.#scenario, (more) => this.#run(each, { ...given, ...more }));
+    };
     const runs = runChecked(this.#scenario, run, chosen, strictEvents);
     const { report, judged, isMismatch } = runs;
     if (seed === NO_FAULTS) this.#findings.coldRun = coldRunOf(this.#scenario, report);

@@ -12,7 +12,7 @@ import {
 } from '@barksim/services/internal';
 import type { ListenOptions } from '../process/listen.ts';
 import { SETTINGS_VARIABLE } from '../process/settings.ts';
-import type { PreparedServer, ServerSetup } from '../supervised/launch.ts';
+import { NO_PORT, type PreparedServer, type ServerSetup } from '../supervised/launch.ts';
 import { TERMINATE_SESSIONS } from '../supervised/relay-contract.ts';
 import type { CreateProtocol } from './protocol.ts';
 import { Relay } from './relay.ts';
@@ -68,6 +68,7 @@ export function realServer(recipe: Recipe): NodeProcess {
     listFixedHosts,
     prepare: (): void => void findSetup().prepare(),
     isReadyMade: true,
+    expectedPorts: listening.port === NO_PORT ? [] : [listening.port],
     nodeKind: findKind(server.nodeKind, recipe),
   });
 }

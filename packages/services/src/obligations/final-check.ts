@@ -3,6 +3,7 @@ import {
   isRuleOn,
   MILLISECOND,
   SECOND,
+  SeededStreams,
   type Micros,
   type Obligation,
   type Plan,
@@ -32,15 +33,15 @@ const EVENT_FACTOR = 10;
 
 /** Repeats the fault-free run, erasing all nodes' data before the final check. Returns a warning if it still passes. */
 export function findBlindChecks(
-  { disabledRules }: Scenario,
+  scenario: Scenario,
   report: RunReport,
   runAgain: (options: RunOptions) => RunReport,
 ): RuleFinding[] {
   const rule = 'checks/notice-loss';
   // If the final check reads nothing, `checks/read` gives a more helpful message.
-  if (!isRuleOn(disabledRules, rule) || report.tested.finalCheckReads === undefined) return [];
+  if (!isRuleOn(scenario.disabledRules, rule) || report.tested.finalCheckReads === undefined) return [];
   if (onlyReads(report)) return [];
-  const plan = withWipe(report);
+  const plan = withWipe(scenario.drawWithoutFaults!(new SeededStreams(report.seed), { isTimed: true }), report.tested);
   const untilMicros = plan.faultsEndMicros! + RESTART_MICROS;
   const { violations, tested } = runAgain({ plan, untilMicros, maxEvents: EVENT_FACTOR * report.events });
   // Only the findings of built-in rules have a title.
@@ -64,7 +65,7 @@ function onlyReads(report: RunReport): boolean {
 }
 
 /** Adds a wipe of all nodes after the steps, so that only the final check can notice it. */
-function withWipe({ plan, tested }: RunReport): Plan {
+function withWipe(plan: Plan, tested: Tested): Plan {
   // The last node is the test process.
   const nodes = [...Object.values(tested.nodes).flatMap(Object.keys).keys()].slice(0, -1);
   const at = Math.max(0, plan.faultsEndMicros! - 2 * MILLISECOND);

@@ -129,7 +129,7 @@ export function findUnfinished(
       ? `At ${formatMicros(violation.atMicros)}, it would violate ${violation.property}: ${violation.seen}`
       : 'The rest of its code never runs';
     const missing =
-      `${name} is still running when the run ends at ${formatMicros(report.untilMicros)}. ${later}. ` +
+      `${name} is still running when the run ends at ${formatMicros(report.simulatedMicros)}. ${later}. ` +
       'Give the scenario a longer `duration`.';
     return [{ rule: 'process/finishes', subject: group, missing, nodes: [name] }];
   });
@@ -154,16 +154,15 @@ function findLongerRun(scenario: Scenario, report: RunReport, runAgain: (options
       running: Object.keys(longer.processes),
     };
   };
-  const { checkKeys = [] } = scenario.build(report.plan);
-  // The cache wouldn't notice a change in a planted bug, or in the code of a check.
-  if (report.bug !== undefined || checkKeys.includes(undefined)) return run();
-  const setup = { scenario, ...options, checkKeys, seed: report.seed, fingerprint: report.fingerprint };
+  // The cache wouldn't notice a change in a planted bug.
+  if (report.bug !== undefined) return run();
+  const setup = { scenario, ...options, seed: report.seed, fingerprint: report.fingerprint };
   return findCached('longer-run', setup, run, ({ violation }) => violation === undefined);
 }
 
-function longerThan({ untilMicros, events }: RunReport): RunOptions {
+function longerThan({ simulatedMicros, events }: RunReport): RunOptions {
   return {
-    untilMicros: Math.max(LONGER * untilMicros, untilMicros + MINUTE),
+    untilMicros: Math.max(LONGER * simulatedMicros, simulatedMicros + MINUTE),
     maxEvents: LONGER * events + SPARE_EVENTS,
   };
 }

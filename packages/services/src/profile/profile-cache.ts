@@ -5,6 +5,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import type { Profiled } from '@barksim/authoring/internal';
 import {
   digestInputs,
   digestOf,
@@ -40,10 +41,13 @@ interface Cached<Value> {
 }
 
 /** Returns the cached result of the profiling run, or performs that run on a cache miss. */
-export function findProfile(setup: ServiceSetup): ServiceProfile {
+export function findProfile({ options, ...setup }: ServiceSetup): Profiled<ServiceProfile> {
   const hasSteps = (setup.plan.workload?.steps.length ?? 0) > 0;
   const hasWorked = ({ pace }: ServiceProfile): boolean => !hasSteps || Object.keys(pace?.stepMicros ?? {}).length > 0;
-  return findCached('profile', setup, () => learnProfile(setup), hasWorked);
+  let learned: Profiled<ServiceProfile> | undefined;
+  const learn = (): ServiceProfile => (learned = learnProfile({ ...setup, options })).profile;
+  const profile = findCached('profile', setup, learn, hasWorked);
+  return learned ?? { profile };
 }
 
 /** Returns the cached value, or calls `learn` on a cache miss. An unusable cache is treated as a miss. */
@@ -65,18 +69,16 @@ export function findCached<Value>(
   return value;
 }
 
-/** Repeats the profiling run. If the result differs from the cached one, deletes the stale cache entry. */
-export function relearnProfile(setup: ServiceSetup, known: ServiceProfile): ServiceProfile {
-  const profile = learnProfile(setup);
-  const file =
-    profile.profilingRun.fingerprint === known.profilingRun.fingerprint ? undefined : fileOf('profile', setup);
+export function forgetProfile(setup: ServiceSetup): void {
+  const file = fileOf('profile', setup);
   if (file !== undefined) withoutGuards(() => ignoringErrors(() => fs.rmSync(file)));
-  return profile;
 }
 
 function fileOf(kind: Kind, { scenario, cluster, ...options }: Setup): string | undefined {
   if (typeof BARKSIM_BUILD === 'undefined') return undefined;
-  const { nodes, network, disk } = scenario.build(options.plan);
+  const { nodes, network, disk, deadlines, checkKeys = [] } = scenario.build(options.plan);
+  // A check can end or extend a run. Its code is only among the recorded inputs if a test process loads the scenario.
+  if (options.plan.workload === undefined && checkKeys.includes(undefined)) return undefined;
   const programs = nodes.map(({ program }) => (program as Partial<DescribedProgram>).describeForCache?.());
   if (programs.includes(undefined)) return undefined;
   // The name is part of the key because the test process uses it to look up its functions.
@@ -86,7 +88,8 @@ function fileOf(kind: Kind, { scenario, cluster, ...options }: Setup): string | 
     Object.keys(cluster.roster.groups).map((group) => readyOf(cluster, group)),
   ];
   const specs = nodes.map(({ program: _program, ...spec }) => spec);
-  const all = [name, options, specs, programs, groups, network, disk, disabledRules, accept, failOnWarnings];
+  const checks = [checkKeys, deadlines, disabledRules, accept, failOnWarnings];
+  const all = [name, options, specs, programs, groups, network, disk, checks];
   return withoutGuards(() => {
     const digest = digestOf(BARKSIM_BUILD, process.versions, JSON.stringify(all, toJson));
     return path.join(findCache('profiles'), `${kind}-${digest}.json`);

@@ -14,8 +14,8 @@ export interface Traffic {
   readonly timeZones: Readonly<Record<string, readonly string[]>>;
 }
 
-/** How long to watch for idle connections. The short first wait rules out those that close after HTTP keep-alive. */
-const EXTENSIONS: readonly Micros[] = [15 * SECOND, IDLE_LIMITS.real + 15 * SECOND];
+/** How long to watch for idle connections. The short waits rule out those that close after HTTP keep-alive. */
+const EXTENSIONS: readonly Micros[] = [SECOND, 2 * SECOND, 5 * SECOND, 15 * SECOND, IDLE_LIMITS.real + 15 * SECOND];
 /** The search for idle connections gives up after this many extra events. */
 const SPARE_EVENTS = 20_000;
 

@@ -1,17 +1,17 @@
 /** Rejects a `ready` condition that is never met. Faults wait for it, so no run would test anything. */
 import type { Cluster, ProfilingRun } from '@barksim/authoring/internal';
 import { findMachine } from '@barksim/processes';
-import { ContractError, type NodeId, type WorldView } from '@barksim/sim-core';
+import { ContractError, type NodeId, type RunReport, type WorldView } from '@barksim/sim-core';
 import { describeOutput } from '../watch/last-output.ts';
 import { describePorts } from '../watch/service-status.ts';
 import { watchedOf } from '../watch/watched-process.ts';
-import { progressOf } from '../workload/test-contract.ts';
+import { progressOf, WORKLOAD_ENDS } from '../workload/test-contract.ts';
 import { readyOf } from '../workload/test-options.ts';
 
 /** Call this if the workload didn't start in time. Throws ContractError if an unmet `ready` option is the reason. */
-export function refuseUnmetReady(run: ProfilingRun, cluster: Cluster): void {
-  // Failed processes, and real servers that never open their port, are reported by a normal run instead.
-  if (run.hasFailed) return;
+export function refuseUnmetReady(run: ProfilingRun, cluster: Cluster, { violations }: RunReport): void {
+  // The run's own verdict covers failed processes, and real servers that never open their port.
+  if (run.hasFailed && violations[0]!.property !== WORKLOAD_ENDS) return;
   const { processes } = run;
   const { names } = cluster.roster;
   const progress = progressOf(run.view);

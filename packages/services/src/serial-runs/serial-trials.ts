@@ -149,7 +149,7 @@ export class SerialTrials implements NamedSeeds {
     const { clusterFor, startDateMillis = DEFAULT_START_MILLIS } = this.#extended;
     const base = (this.#base ??= withGuards(() => {
       scenario.learning!.learn(false);
-      return scenario.drawWithoutFaults!(new SeededStreams('0'));
+      return scenario.drawWithoutFaults!(new SeededStreams('0'), { isTimed: true });
     }));
     const cluster = clusterFor(base);
     const services = ownGroupsOf(cluster).map((group) => cluster.roster.groups[group]!);

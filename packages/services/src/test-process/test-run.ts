@@ -138,7 +138,7 @@ export class TestRun {
     const clients = [...new Set(steps.map(({ client }) => client))];
     await Promise.all([...clients.map((client) => this.#runClient(client)), ...this.#startBursts()]);
     if (this.#watch !== undefined) await this.#repeatUnproven(this.#watch);
-    if (this.#progress.replayedMicros !== undefined && (this.#watch !== undefined || this.#options.isSelfPaced))
+    if (this.#progress.replayedMicros !== undefined && this.#watch !== undefined)
       await this.#replay.report(this.#responses.filter(mayBeSuccess).map(({ route }) => route));
     // Also run the check before the data is wiped. This exposes a faulty check that empties its list of expected items,
     // because such a check will still pass after the wipe.
@@ -153,8 +153,7 @@ export class TestRun {
     this.#update({ checkingSinceMicros: this.#nowMicros, ...(finalCheck ? HANGING_CHECK : { problem: null }) });
     if (finalCheck !== undefined) await this.#checkUntilPassed(() => finalCheck(this.#context));
     if (this.#progress.problem !== null) return;
-    // A profiling run doesn't check for leaks, and extra steps would distort its profile.
-    if (!this.#options.isSelfPaced) void this.#probeLeaks();
+    void this.#probeLeaks();
     if (this.#options.repeatsFailedSteps) await this.#repeat();
   }
 
@@ -204,9 +203,9 @@ export class TestRun {
    * individual steps, where those requests would be mistaken for a step's own.
    */
   #startBursts(): Promise<void>[] {
-    const { watchesSteps, isSelfPaced, bursts = [], faultsEndMicros } = this.#options;
+    const { watchesSteps, bursts = [], faultsEndMicros } = this.#options;
     const store = findStore(this.#functions);
-    if (store === undefined || watchesSteps || isSelfPaced) return [];
+    if (store === undefined || watchesSteps) return [];
     return [new Bursts(store.clientOf(this.#context)).sendAround(bursts, faultsEndMicros)];
   }
 

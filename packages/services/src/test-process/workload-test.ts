@@ -23,6 +23,7 @@ import {
   type Micros,
   type GracePeriod,
   type Plan,
+  type Profile,
   type RandomStreams,
   type Rule,
   type Simplification,
@@ -47,7 +48,7 @@ import type { Script } from '../serial-runs/script.ts';
 import { drawSteps, type FaultNeeds, type WorkloadShape } from '../workload/draw-workload.ts';
 import { STEPS } from '../workload/fewer-steps.ts';
 import { TEST_NODE, type Workload } from '../workload/planned-steps.ts';
-import { progressOf, type TesterOptions, type TestProgress } from '../workload/test-contract.ts';
+import { progressOf, WORKLOAD_ENDS, type TesterOptions, type TestProgress } from '../workload/test-contract.ts';
 import { readyOf, type Ready, type ServiceScenario } from '../workload/test-options.ts';
 
 /** The idle periods in a workload. */
@@ -145,8 +146,9 @@ export class WorkloadTest implements Driver {
     return { ...moved, workload: { ...moved.workload!, startDelayMicros } };
   }
 
-  addProfilingWork(idle: Plan, streams: RandomStreams): Plan {
-    const plan = this.#withSteps(idle, UNKNOWN_TIMING, streams);
+  addProfilingWork(idle: Plan, streams: RandomStreams, profile: Profile | undefined): Plan {
+    const ports = profile === undefined ? {} : this.#timing.ports;
+    const plan = this.#withSteps(idle, { ...UNKNOWN_TIMING, ports }, streams);
     return { ...plan, workload: { ...plan.workload!, isSelfPaced: true } };
   }
 
@@ -234,7 +236,7 @@ export class WorkloadTest implements Driver {
       mustSucceed: this.#shape.names.filter((name) => run.isOn('steps/succeed', name)),
       mustWrite: this.#shape.names.filter((name) => run.isOn('writes/succeed', name)),
       expectsFreshReads: run.isOn('reads/fresh'),
-      watchesSteps: plan.drawsNoFaults === true && !workload.isSelfPaced && plan.script === undefined,
+      watchesSteps: plan.drawsNoFaults === true && plan.script === undefined,
       watchesAwaits: plan.drawsNoFaults === true,
       faultsEndMicros,
       canRecover: canRecover(run),
@@ -307,7 +309,7 @@ export class WorkloadTest implements Driver {
       }),
       // Never give up early on a pending step, because a `fetch` timeout might still end it.
       gracePeriod: { ...gracePeriod, isExhausted: () => false },
-      property: 'the workload ends',
+      property: WORKLOAD_ENDS,
       expected: 'the test starts, and each of its steps returns or throws',
       check(view) {
         const progress = progressOf(view);

@@ -127,6 +127,7 @@ export const PLANNED_WORKLOAD = fields(
     unreachedTimers: listOf(text),
     unreplayed: recordOf(listOf(count)),
     overlapsRequests: trueOrFalse,
+    isSelfPaced: trueOrFalse,
   },
 );
 

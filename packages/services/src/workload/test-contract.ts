@@ -2,6 +2,9 @@
 import type { Micros, Plan, WorldView, SourcePlace } from '@barksim/sim-core';
 import type { Workload } from './planned-steps.ts';
 
+/** The property that is violated if the test never starts, or if a step never ends. */
+export const WORKLOAD_ENDS = 'the workload ends';
+
 /** The options passed to the test process when it starts, as plain data. */
 export interface TesterOptions extends Pick<Plan, 'settings'>, Omit<Workload, 'ports'> {
   /** The addresses that must accept connections before the test starts, such as `queue:3000`. */

@@ -15,8 +15,9 @@ function reportOf({ requests = {}, tested = {}, actions = 0, ...fields }: Record
     { [name]: { boots: 1, actions, requests: requests[name] ?? {} } },
   ]);
   return {
-    plan: { faultsEndMicros: 5 * SECOND },
-    untilMicros: 10 * SECOND,
+    seed: 'no-faults',
+    plan: {},
+    simulatedMicros: 10 * SECOND,
     events: 100,
     violations: [],
     inconclusive: [],
@@ -170,6 +171,8 @@ describe('a step', () => {
 });
 
 describe('a final check', () => {
+  const scenario = { drawWithoutFaults: () => ({ faultsEndMicros: 5 * SECOND }) } as unknown as Scenario;
+
   it.each([
     [0, 0, undefined],
     [1, 0, 'never read anything'],
@@ -186,12 +189,12 @@ describe('a final check', () => {
     ['passes', 'GET', {}, 0],
   ])('gets a warning only if it misses lost writes: it %s after %s', (_what, method, wiped, warnings) => {
     const tested = { finalCheckReads: 1, steps: { use: { responses: { [`${method} shop/a`]: {} } } } };
-    expect(findBlindChecks({} as never, reportOf({ tested }), () => reportOf(wiped))).toHaveLength(warnings);
+    expect(findBlindChecks(scenario, reportOf({ tested }), () => reportOf(wiped))).toHaveLength(warnings);
   });
 
   it('runs after all other nodes are wiped at the end of the fault period', () => {
     const runAgain = vi.fn<(options: object) => any>(() => reportOf());
-    findBlindChecks({} as never, reportOf({ tested: { finalCheckReads: 1 } }), runAgain);
+    findBlindChecks(scenario, reportOf({ tested: { finalCheckReads: 1 } }), runAgain);
     const faults = [{ kind: 'wipe-disk', nodes: [0, 1], at: 4_998_000, until: 4_999_000 }];
     expect(runAgain.mock.calls).toMatchObject([[{ plan: { faults }, untilMicros: 20 * SECOND, maxEvents: 1_000 }]]);
   });

@@ -1,12 +1,12 @@
 /** Tests how a profile is derived from the events in a profiling run. */
 import fs from 'node:fs';
 import { noteInput } from '@barksim/processes';
-import { HOUR, kindOfLine, MILLISECOND, SECOND } from '@barksim/sim-core';
+import { HOUR, kindOfLine, SECOND } from '@barksim/sim-core';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { temporaryFolder } from '../../../../testing/test-kit.ts';
 import { isUsualLine, LineKinds } from '../../src/profile/line-kinds.ts';
 import { LongTimerWatch } from '../../src/profile/long-timers.ts';
-import { PortWatch } from '../../src/profile/ports.ts';
+import { expectPorts, finishIfPortsHold } from '../../src/profile/ports.ts';
 import { findCached } from '../../src/profile/profile-cache.ts';
 import { findReplicated } from '../../src/profile/traffic.ts';
 import { UsualBehavior } from '../../src/profile/usual-behavior.ts';
@@ -95,36 +95,31 @@ it.each([
 );
 
 describe('the ports that a test waits for', () => {
-  function watchShop(opensMicros: number, localhost = {}) {
-    const run = {
-      nowMicros: 0,
-      runUntil(micros: number, isDone = () => false) {
-        while (run.nowMicros < micros && !isDone()) run.nowMicros += 5 * MILLISECOND;
-      },
-      get processes() {
-        const shop = { ports: run.nowMicros >= opensMicros ? ['80', '60000'] : [] };
-        return { shop, db1: { ports: ['5432', '7001'] }, db2: { ports: ['5432', '7002'] } };
-      },
-    };
-    return { run, ports: new PortWatch(run as never, { cluster: CLUSTER, localhost }) };
-  }
+  const programs = { shop: { ready: { port: 80 } }, db: { expectedPorts: [5432] }, sentinel: { expectedPorts: [] } };
+  const setup: any = { cluster: { ...CLUSTER, programs }, localhost: {} };
 
-  it('are the fixed ports shared by a whole group, plus the `localhost` ports', () => {
-    expect(watchShop(0, { 7002: 'db2', 9: 'db1' }).ports.current).toEqual({ shop: [80], db: [5432], db2: [7002] });
+  it('are only known in advance if every program names them', () => {
+    expect(expectPorts(setup.cluster)).toEqual({ db: [5432], sentinel: [] });
+    expect(expectPorts({ ...setup.cluster, programs: { ...programs, shop: {} } })).toBeUndefined();
   });
 
   it.each([
-    [0, true, 0.1],
-    [0.125, true, 0.36],
-    [1, true, 2.1],
-    [6, false, 10],
-  ])('settle when a service listens after %s s: %s, at %s s', (opens, isSettled, seconds) => {
-    const { run, ports } = watchShop(opens * SECOND);
-    expect([ports.waitUntilSettled(), run.nowMicros / SECOND]).toEqual([isSettled, seconds]);
-  });
-
-  it('count as changed if another port opens within ten seconds', () => {
-    expect([10, 11].map((seconds) => watchShop(seconds * SECOND).ports.stayAsTheyAre())).toEqual([false, true]);
+    ['hold if no port opens later', true, [[], []], true],
+    ['hold if only one member opens a port later', true, [['7001'], []], true],
+    ['hold if an ephemeral port opens later', true, [['60000'], ['60000']], true],
+    ['are wrong if all members open a port later', true, [['7001'], ['7001']], false],
+    ['are wrong if the test never starts', false, [[], []], false],
+  ])('%s', (_what, starts, [first, second], holds) => {
+    const run: any = {
+      view: { nodeCount: 1, stateOf: () => ({ exposed: starts ? { progress: {} } : {} }) },
+      processes: { db1: { ports: ['5432'] }, db2: { ports: ['5432'] } },
+      runUntil() {},
+      finish() {
+        run.processes = { db1: { ports: ['5432', ...first!] }, db2: { ports: ['5432', ...second!] } };
+        return {};
+      },
+    };
+    expect(finishIfPortsHold(run, setup) !== undefined).toBe(holds);
   });
 });
 
@@ -140,7 +135,7 @@ it('the cache keeps a successful result until an option or input changes', () =>
       noteInput('bytes', `${folder}/input`);
       return (count += 1);
     };
-    return findCached('profile', { scenario, cluster: CLUSTER } as never, learn, () => hasWorked);
+    return findCached('profile', { scenario, plan: {}, cluster: CLUSTER } as never, learn, () => hasWorked);
   }
   expect([find(/a/, false), find(/a/), find(/a/), find(/b/), find(new Set('a')), find(new Set('b'))]).toEqual([
     1, 2, 2, 3, 4, 5,

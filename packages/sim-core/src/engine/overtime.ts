@@ -36,11 +36,6 @@ export const MAX_WAITING_WORK = { inRealms: 300_000, otherwise: 10_000_000 };
  */
 const TIMERS_PER_EVENT = 3;
 
-/** Returns a run's cost in events, including slow work such as loading modules. See `MAX_WAITING_WORK`. */
-export function waitingWorkOf(events: number, extraWork: number): number {
-  return events + TIMERS_PER_EVENT * extraWork;
-}
-
 /** The state of a run that is waiting for recovery after a missed deadline, as plain data for checkpoints. */
 export interface OvertimeState {
   /** The run's cost in events when it first missed a deadline. */
@@ -154,8 +149,9 @@ export class Overtime {
     return !open.some(({ gracePeriod }) => hasTimeLeft(gracePeriod!));
   }
 
+  /** The run's cost in events, including slow work such as loading modules. */
   get #work(): number {
-    return waitingWorkOf(this.#world.eventCount, this.#world.results.tally.extraWork);
+    return this.#world.eventCount + TIMERS_PER_EVENT * this.#world.results.tally.extraWork;
   }
 
   /**

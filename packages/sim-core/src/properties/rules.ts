@@ -37,6 +37,8 @@ export const UNEXPOSED = 'unexposed/';
 export const MISSING_FIELD = 'missing-field/';
 /** Prefix for coverage counters that name a field that some node's state had. See `Plan.watchesFields`. */
 export const KNOWN_FIELD = 'known-field/';
+/** The coverage counter of a run in which watching the fields changed a check's result. Its verdict is unreliable. */
+export const DISTURBED_CHECK = 'disturbed-check';
 /** Prefix for coverage counters such as `refused/WebSocket`: a process used an API that barksim doesn't allow. */
 export const REFUSED = 'refused/';
 /**

@@ -41,7 +41,8 @@ export class WorldSource {
       const drawn = options.plan ?? learnAndDraw(scenario, seed, { liveness: this.#isPhaseForced });
       const focused = options.focus === undefined ? drawn : { ...drawn, focus: options.focus };
       const checked = options.onlyHarm === true ? { ...focused, onlyHarm: true } : focused;
-      return { plan: checked, built: scenario.build(checked, options.bug) };
+      const watched = options.watchesFields === true ? { ...checked, watchesFields: true } : checked;
+      return { plan: watched, built: scenario.build(watched, options.bug) };
     });
     this.plan = plan;
     this.untilMicros = options.untilMicros ?? usualEndMicros(scenario, this.plan);

@@ -1,41 +1,50 @@
 /**
- * A run driven step by step by its caller, who decides when nodes boot and when to stop. Used to learn a scenario's
- * ports, calls and timeouts before any faults are injected.
+ * A run driven step by step by its caller, who can look at it along the way and continue it after its end. Used to
+ * learn a scenario's ports, calls and timeouts before any faults are injected.
  */
 import { WorldSource } from './build-world.ts';
 import { boot, format } from '../engine/node/boot.ts';
-import { beginOutage, endOutage } from '../engine/node/node-life.ts';
+import { beginOutage } from '../engine/node/node-life.ts';
 import { runningProcesses, testedBy } from '../engine/report-tested.ts';
 import type { World } from '../engine/world.ts';
 import type { NodeId } from '../values/ids.ts';
 import type { WorldView } from '../properties/observer.ts';
-import { execute } from './run-seed.ts';
-import type { RunReport } from './run.ts';
-import type { Plan, Scenario } from './scenario.ts';
+import { execute, reportEndedRun } from './run-seed.ts';
+import type { RunOptions, RunReport } from './run.ts';
+import type { Scenario } from './scenario.ts';
 import type { Micros } from '../values/time.ts';
 
 /** A run that its caller advances step by step. Methods do nothing after a violation. Call `dispose` when done. */
 export class OpenRun {
+  readonly #source: WorldSource;
   readonly #world: World;
+  #thrown: unknown;
 
-  constructor(scenario: Scenario, seed: string, plan: Plan) {
-    this.#world = new WorldSource(scenario, seed, { plan, untilMicros: 0 }).create();
+  constructor(scenario: Scenario, seed: string, options: Pick<RunOptions, 'plan' | 'watchesFields'>) {
+    this.#source = new WorldSource(scenario, seed, options);
+    this.#world = this.#source.create();
   }
 
-  /** Boots every node except `late`, which stays powered off until you call `bootLate`. */
-  boot(late?: NodeId): void {
+  /** Boots every node except `absent`, which stays powered off. */
+  boot(absent?: NodeId): void {
     const world = this.#world;
     this.#execute(() => {
       for (const node of world.nodes) {
         format(node, world);
-        if (node.id === late) beginOutage(node, { loss: 'power' }, world);
+        if (node.id === absent) beginOutage(node, { loss: 'power' }, world);
         else boot(node, world);
       }
     });
   }
 
-  bootLate(node: NodeId): void {
-    this.#execute(() => endOutage(this.#world.nodes[node]!, this.#world));
+  /** Runs to the planned end, and returns the same report as `runSeed`. The run can still continue. */
+  finish(): RunReport {
+    const world = this.#world;
+    this.#execute(() => {
+      world.runUntil(this.#source.untilMicros);
+      world.finish();
+    });
+    return reportEndedRun({ source: this.#source, world, thrown: this.#thrown, codeCoverage: {} }, {});
   }
 
   /** Cuts the node's power and leaves it down. */
@@ -101,7 +110,7 @@ export class OpenRun {
   #execute(body: () => void): void {
     if (this.hasFailed) return;
     try {
-      execute(this.#world, body);
+      this.#thrown = execute(this.#world, body);
     } catch (error) {
       this.#world.results.secrets.maskError(error);
       throw error;

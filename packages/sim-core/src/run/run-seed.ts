@@ -9,7 +9,7 @@ import type { SimNode } from '../engine/node/sim-node.ts';
 import { RunShortcuts } from '../engine/shortcuts.ts';
 import type { Secrets } from '../trace/secrets.ts';
 import type { World } from '../engine/world.ts';
-import type { Fault } from '../faults/fault.ts';
+import { NO_FAULTS, type Fault } from '../faults/fault.ts';
 import { withGuards, withoutGuards } from '../guards/guards.ts';
 import type { CodeCoverage } from '../guards/realm.ts';
 import type { Network } from '../network/network.ts';
@@ -41,10 +41,20 @@ export const NO_EXCEPTION = 'node/no-exception';
  * itself. Exceptions in handlers are reported as violations of `node/no-exception` instead.
  */
 export function runSeed(scenario: Scenario, seed: string, options: RunOptions = {}): RunReport {
+  const profiled = seed === NO_FAULTS && isUsualRun(options) ? scenario.learning?.learnInFirstRun(options) : undefined;
+  if (profiled !== undefined) return profiled;
   const run = (): EndedRun => runWithShortcuts(new WorldSource(scenario, seed, options), options);
   // Drawing, building and running all need guards. Installing them just once saves about 100 events' worth of time.
   const hasSameGuards = options.strict !== true && nodeKindsOf(scenario).every(({ realm }) => realm === undefined);
-  const { source, world, thrown, codeCoverage } = hasSameGuards ? withGuards(run) : run();
+  return reportEndedRun(hasSameGuards ? withGuards(run) : run(), options);
+}
+
+/** Whether the options only add to the report, and leave the run as the seed alone would make it. */
+function isUsualRun({ watchesFields: _watchesFields, ...others }: RunOptions): boolean {
+  return Object.values(others).every((value) => value === undefined || value === false) && others.checksEnd !== false;
+}
+
+export function reportEndedRun({ source, world, thrown, codeCoverage }: EndedRun, options: RunOptions): RunReport {
   const [violation] = world.results.findings.violations;
   const exception = violation?.title === undefined ? thrown : world.results.findings.errorOf(violation);
   world.results.secrets.maskError(exception);

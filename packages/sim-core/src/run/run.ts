@@ -56,6 +56,8 @@ export interface RunOptions {
   readonly peek?: (line: TraceLine, mask: <T>(value: T) => T) => void;
   /** Collects line and error handler coverage for processes, without affecting the run. */
   readonly codeCoverage?: boolean;
+  /** Sets `Plan.watchesFields`, to find misspelled fields in the checks. */
+  readonly watchesFields?: boolean;
   /** Whether to include the real servers' recorded replies in the report even if there is no violation. */
   readonly savesServerRecordings?: boolean;
 }

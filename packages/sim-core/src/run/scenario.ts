@@ -73,7 +73,7 @@ export interface Plan<Settings = any> extends AddedPlanFields {
   readonly sharedSeed?: string;
   /** Set by `barksim explore`, where checks see states in no particular order. */
   readonly isExplored?: boolean;
-  /** Set for an extra run that detects whether checks read nonexistent state fields. */
+  /** Whether to count the nonexistent state fields that checks read, as `missing-field/<name>` in the coverage. */
   readonly watchesFields?: boolean;
   /** Whether to skip the scenario's `checks`. Built-in rules and the programs' own assertions still apply. */
   readonly skipsChecks?: boolean;
@@ -229,9 +229,10 @@ export interface Scenario extends FindingPolicy {
   drawSettings?(streams: RandomStreams): Pick<Plan, 'settings' | 'inputs'>;
   /**
    * Generates the plan for the `no-faults` seed, which campaigns run first. It only includes faults that are part of
-   * every run. Default: the settings from `draw`, with no faults.
+   * every run. Default: the settings from `draw`, with no faults. Its workload may set its own pace, so pass `isTimed`
+   * if you want to add faults at certain times.
    */
-  drawWithoutFaults?(streams: RandomStreams): Plan;
+  drawWithoutFaults?(streams: RandomStreams, options?: { readonly isTimed: boolean }): Plan;
   /**
    * Returns the nodes, fault kinds and times that the fuzzer may use to add fault `rounds` to this plan, or undefined
    * if it may not add any.
@@ -282,14 +283,22 @@ export function namesOfWritten(written: readonly Fault[]): string[] {
   );
 }
 
-/** Measures a scenario in a fault-free run and caches the result. All copies of a scenario share this object. */
+/**
+ * Measures a scenario in a fault-free run, the profiling run, and caches the result. That run is the `no-faults` seed,
+ * unless the scenario has faults that are part of every run. All copies of a scenario share this object.
+ */
 export interface Learning {
   /** The cached profile, or undefined until `learn` computes it. You can also assign one from another thread. */
   profile: Profile | undefined;
   /** Computes `profile` if it is needed and missing. `hasFaults` says whether the upcoming run has random faults. */
   learn(hasFaults?: boolean): void;
-  /** Measures the scenario again in a new fault-free run, without updating `profile`. */
-  runProfiling(): Profile;
+  /**
+   * Runs the `no-faults` seed, computes `profile` from it, and returns its report. Does nothing if `profile` is known
+   * or not needed, or if the profiling run is a different one.
+   */
+  learnInFirstRun(options: Pick<RunOptions, 'watchesFields'>): RunReport | undefined;
+  /** Repeats the run that `profile` came from. If the run differs, later commands won't reuse `profile`. */
+  repeatProfilingRun(): RunReport;
 }
 
 /** The result of a fault-free profiling run, as plain JSON. Scenarios add their own private fields. */

@@ -1,0 +1,71 @@
+/** Decides whether and when a scenario's profiling run happens. */
+import {
+  callOptions,
+  NO_FAULTS,
+  nodeKindsOf,
+  runSeed,
+  SECOND,
+  usualEndMicros,
+  type Learning,
+  type Micros,
+  type Plan,
+  type Profile,
+  type RunReport,
+  type Scenario,
+} from '@barksim/sim-core';
+import type { Definition } from './definition.ts';
+import { drawProfilingPlan } from './plans/draw-plan.ts';
+import { runProfiling, type ProfilingSetup } from './profiling-run.ts';
+
+/** State machines set their timers soon after booting, so this much of a run is enough to learn their timeouts. */
+const EARLY_MICROS: Micros = 2 * SECOND;
+
+export function createLearning(definition: Definition, findScenario: () => Scenario): Learning {
+  const drawPlan = (profile?: Profile): Plan =>
+    callOptions(definition.locate, () => drawProfilingPlan(definition, profile));
+
+  function createSetup(): ProfilingSetup {
+    const plan = drawPlan();
+    return { scenario: findScenario(), plan, cluster: definition.clusterFor(plan) };
+  }
+
+  function isMissing(hasFaults: boolean): boolean {
+    definition.sample();
+    const isNeeded = definition.driver !== undefined || (hasFaults && definition.faults.isDrawn);
+    return isNeeded && definition.learned === undefined;
+  }
+
+  function learn(setup: ProfilingSetup): RunReport | undefined {
+    const { profile, report } = definition.extension?.learn(setup) ?? runProfiling(setup, findEarlyEnd(setup));
+    definition.learned = profile;
+    return report;
+  }
+
+  function findEarlyEnd({ scenario, plan }: ProfilingSetup): Micros {
+    const reportsCalls = nodeKindsOf(scenario).some((kind) => kind.reportsCalls);
+    const isLong = definition.faults.learnsFromWholeRun || reportsCalls;
+    return Math.min(isLong ? Infinity : EARLY_MICROS, usualEndMicros(scenario, plan));
+  }
+
+  return {
+    get profile() {
+      return definition.learned;
+    },
+    set profile(profile) {
+      definition.learned = profile;
+    },
+    learn(hasFaults = true) {
+      if (isMissing(hasFaults)) learn(createSetup());
+    },
+    learnInFirstRun(options) {
+      const setup = isMissing(true) ? createSetup() : undefined;
+      return setup === undefined || setup.plan.skipsChecks === true ? undefined : learn({ ...setup, options });
+    },
+    repeatProfilingRun() {
+      const known = definition.learned!;
+      const report = runSeed(findScenario(), NO_FAULTS, { plan: drawPlan(known) });
+      if (report.fingerprint !== known.profilingRun.fingerprint) definition.extension?.forget(createSetup());
+      return report;
+    },
+  };
+}
