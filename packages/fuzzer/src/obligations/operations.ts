@@ -54,13 +54,22 @@ export function operationObligations(tested: Tested, hasClients: boolean): Oblig
   });
 }
 
-/** Requires that clients read acknowledged data, also across restarts. Otherwise, a store could lose it unnoticed. */
-export function readBackObligations({ readBacks = {}, afterRestarts = {} }: Tested): Obligation[] {
+/**
+ * Requires that clients read acknowledged data, also across restarts. Otherwise, a store could lose it unnoticed. A group
+ * that records operations may be a client that holds no data, unless there is no other kind of group.
+ */
+export function readBackObligations(tested: Tested): Obligation[] {
+  const { readBacks = {}, afterRestarts = {} } = tested;
   const any = readBackObligation(readBacks, 'read-back', 'data that a client had written');
   if (any.missing !== undefined) return [any];
-  return Object.entries(afterRestarts).map(([group, { data }]) =>
-    readBackObligation(data, `read-back/${group}`, `data from before a restart of ${group}`),
-  );
+  const silent = activityOfGroups(tested).filter(([, { operations }]) => Object.keys(operations).length === 0);
+  return Object.entries(afterRestarts).map(([group, { data }]) => {
+    const obligation = readBackObligation(data, `read-back/${group}`, `data from before a restart of ${group}`);
+    const mayBeClient = silent.length > 0 && !silent.some(([name]) => name === group);
+    if (!mayBeClient || obligation.missing === undefined) return obligation;
+    const missing = `${obligation.missing} This doesn't matter if ${group} is only a client and stores no data.`;
+    return { ...obligation, missing, isWarning: true };
+  });
 }
 
 function readBackObligation({ read = 0, unread = 0 }: Counts, subject: string, data: string): Obligation {

@@ -202,3 +202,49 @@ it.each([
   const scenario = barksim.defineScenario({ name: 'reads', nodes, faults: ['crash'], duration: '1s', checks: [check] });
   expect(await judge(scenario, 40)).toBe(verdict);
 });
+
+/** Writes a new key and reads it back, forever. With a `server`, that node stores it. Otherwise, the node itself does. */
+function writesNewKeys(hasServer: boolean) {
+  function answer(state: any, { id, result }: any, _from: number, node: barksim.Node): void {
+    if (id === state.id) node.history.ok(id, result ?? null);
+  }
+  return barksim.program<any, any>({
+    start(node) {
+      node.after('10ms', 'next');
+      return { key: undefined, id: undefined };
+    },
+    timers: {
+      next(state, node) {
+        const isRead = state.key !== undefined;
+        const key = state.key ?? `k${node.random.int(0, 1e9)}`;
+        const operation = isRead ? { f: 'get', key } : { f: 'put', key, value: key };
+        const id = node.history.invoke(operation);
+        Object.assign(state, { id, key: isRead ? undefined : key });
+        if (hasServer) node.send(node.find('server'), { ...operation, type: operation.f, id });
+        else node.history.ok(id, isRead ? key : null);
+        node.after('50ms', 'next');
+      },
+    },
+    on: { answer },
+  });
+}
+
+describe('a hand-written program that never reads data from before its own restart', () => {
+  const options = { name: 'own', duration: '1s', checks: [linearizable(keyValue())] } as const;
+  const run = (scenario: Scenario) => runCampaign({ scenario, seeds: firstSeeds(10), checksSample: false });
+
+  it('only gets a warning if it may be a client', async () => {
+    const nodes = { server: storeThat('first'), client: writesNewKeys(true) };
+    const result = await run(
+      barksim.defineScenario({ ...options, nodes, faults: { kinds: ['crash'], on: ['client'] } }),
+    );
+    expect(result).toMatchObject({ gaps: [], remarks: [{ title: 'operations/succeed: read-back/client' }] });
+  });
+
+  it('is not tested if it is the only place for the data', async () => {
+    const result = await run(
+      barksim.defineScenario({ ...options, nodes: { own: writesNewKeys(false) }, faults: ['crash'] }),
+    );
+    expect(result.gaps).toMatchObject([{ subject: 'read-back/own' }]);
+  });
+});
