@@ -28,7 +28,7 @@ const FILES = {
       const crash = { kind: 'crash', nodes: [0], at: 2_000_000, until: 3_000_000 };
       shop.draw = (streams) => ({ ...draw(streams), faults: streams.seed === '1' ? [crash] : [] });
       shop.createMask = (learned) => {
-        countedRuns.push(shop.learning.profile ? '<run>' : '<profiling run>');
+        countedRuns.push(shop.learning.profile ? '<run>' : '<learning>');
         return createMask(learned);
       };
     }`,
@@ -44,13 +44,14 @@ async function fuzz() {
 
 beforeEach(() => writeProject(FILES));
 
-it('fuzz reports seed 1 with its story after 8 runs, and a second command skips the profiling run', async () => {
-  // no-faults, two seeds, the repetition, two for the story, and the seed without its fault.
-  const runs = Array.from({ length: 7 }, () => '<run>');
+it('fuzz reports seed 1 with its story after 8 runs, and a second command knows the ports', async () => {
+  // Two seeds, the repetition, two for the story, and the seed without its fault.
+  const runs = Array.from({ length: 6 }, () => '<run>');
   const first = await fuzz();
   expect(first.stderr).toMatch(/^Seed 1 fails: finalCheck\n {2}AssertionError: [^]* run shop --seed 1$/m);
   expect(failureFilesIn('sim/failures')).toHaveLength(1);
   expect(first.stdout).toContain('test calls shop: GET /');
-  expect(first.runs).toEqual(['<profiling run>', ...runs]);
-  expect((await fuzz()).runs).toEqual(runs);
+  // The service starts on its own, and then no-faults provides the profile.
+  expect(first.runs).toEqual(['<learning>', '<learning>', ...runs]);
+  expect((await fuzz()).runs).toEqual(['<run>', ...runs]);
 });
