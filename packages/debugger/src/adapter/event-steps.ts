@@ -1,5 +1,4 @@
 /** Maps an editor's step commands to events, for runs that can't be stepped line by line. */
-import { findCause } from '@barksim/sim-core/internal';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
 import type { StepKind } from '../lines/line-types.ts';
 import { searchCalls } from '../model/find-calls.ts';
@@ -7,16 +6,8 @@ import { searchCalls } from '../model/find-calls.ts';
 export function findStepTarget(cursor: DebugCursor, kind: StepKind | 'request', isForward: boolean): number {
   const { position, end, model } = cursor;
   if (kind === 'request' || kind === 'over') return findNeighbor(cursor, isForward ? 'next' : 'previous');
-  if (!isForward) return findCaller(cursor, position) ?? position;
+  if (!isForward) return model.findCaller(position) ?? position;
   return kind === 'out' ? (findNextOfNode(cursor) ?? end) : (model.findEffect(position) ?? position + 1);
-}
-
-/** Returns the event that caused `event`, skipping routine events such as TCP handshakes. */
-export function findCaller({ timeline, model }: DebugCursor, event: number): number | undefined {
-  let cause = findCause(timeline, event)?.index;
-  while (cause !== undefined && model.nodes.isRoutineEvent(timeline.eventAt(cause).header))
-    cause = findCause(timeline, cause)?.index;
-  return cause;
 }
 
 /**

@@ -8,7 +8,6 @@ import { describeBeforeAndAfter, describeChange, type ChangeLine } from '../rend
 import { PLAIN } from '../rendering/palette.ts';
 import { listPaths } from '../rendering/paths.ts';
 import { addCall, addCalls, addConsole } from './call-variables.ts';
-import { findCaller } from './event-steps.ts';
 import type { RunDocument } from './run-document.ts';
 import { variable, type Variables } from './variables.ts';
 
@@ -38,7 +37,7 @@ export class EventView {
     const end = levels === 0 ? maxFrames : startFrame + levels;
     while (event !== undefined && event > 0 && frames.length < Math.min(end, maxFrames)) {
       frames.push(this.#describeFrame(event));
-      event = findCaller(this.#cursor, event);
+      event = this.#cursor.model.findCaller(event);
     }
     const hasMore = event !== undefined && event > 0 && frames.length < maxFrames;
     return { stackFrames: frames.slice(startFrame, end), totalFrames: frames.length + Number(hasMore) };

@@ -30,15 +30,10 @@ export interface LineStop {
   readonly functionName: string;
 }
 
-/** How many event headers to load per batch, and how many to cache. */
-const HEADERS_AT_ONCE = 128;
-const HEADERS_KEPT = 10_000;
-
 export class DebugCursor {
   readonly timeline: Timeline;
   readonly model: RunModel;
   readonly vocabulary: EventVocabulary;
-  readonly #headers = new Map<number, TraceLine>();
   #position = 0;
   #stop: LineStop | undefined;
   #focus: Focus | undefined;
@@ -94,17 +89,6 @@ export class DebugCursor {
       this.#world = this.timeline.worldAt(this.#position);
     }
     return this.#world;
-  }
-
-  /** Returns an event's trace line, or undefined for position 0. */
-  headerAt(event: number): TraceLine | undefined {
-    if (!this.#headers.has(event)) {
-      if (this.#headers.size >= HEADERS_KEPT) this.#headers.clear();
-      const first = event - (event % HEADERS_AT_ONCE);
-      for (const { header } of this.timeline.headers(first, first + HEADERS_AT_ONCE - 1))
-        this.#headers.set(header.i, header);
-    }
-    return this.#headers.get(event);
   }
 
   findNode(name: string): DebugNode | undefined {

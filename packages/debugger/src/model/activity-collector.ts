@@ -29,14 +29,10 @@ const ACTIVITY_STEP = 2 ** -14;
 export class ActivityCollector implements ActivityListener {
   /** How many times a process has asked whether to capture a stack trace, whatever the answer was. */
   originCount = 0;
-  /** A snapshot taken at the violation. Undefined until the run has passed the violation's time. */
-  atViolation: { readonly activity: RunActivity; readonly originCount: number } | undefined;
   readonly #wantsOrigin: ActivityListener['wantsOrigin'];
   readonly #violation: ReportedViolation | undefined;
   readonly #calls = new Map<string, RunCall>();
   readonly #bodies = new Map<string, () => CallBodies>();
-  /** Caches the results of `#bodies` until the call is updated. */
-  readonly #decoded = new Map<string, CallBodies>();
   readonly #connections = new Map<number, RunConnection & { readonly calls: string[] }>();
   readonly #output: OutputLine[] = [];
   readonly #crashes: RunCrash[] = [];
@@ -59,8 +55,6 @@ export class ActivityCollector implements ActivityListener {
 
   trace(line: TraceLine): void {
     const { i: eventIndex, atMicros, kind, type, node = '', data } = line;
-    if (atMicros > (this.#violation?.atMicros ?? Infinity))
-      this.atViolation ??= { activity: this.finish(), originCount: this.originCount };
     if (eventIndex !== this.#lastIndex) {
       this.#lastIndex = eventIndex;
       this.#position = 0;
@@ -82,7 +76,6 @@ export class ActivityCollector implements ActivityListener {
       this.#transactions.set(`${node} ${executed.batch.id}`, executed.session.transaction);
     if (kind !== 'call') return;
     const { id, readBodies, firstBatch, ...facts } = data as CallUpdate & CallPlaces;
-    this.#decoded.delete(id);
     if (readBodies !== undefined) return void this.#bodies.set(id, readBodies);
     if (facts.handlerPlaces !== undefined && eventIndex > (this.#violation?.eventIndex ?? Infinity)) return;
     if (type === 'start') return void this.#calls.set(id, { ...(data as CallStart), node, start: moment });
@@ -114,17 +107,16 @@ export class ActivityCollector implements ActivityListener {
     if (world.eventCount === this.#violation?.eventIndex) this.#holdings = listHoldings(world, this.#violation);
   }
 
-  /** Returns a snapshot of the activity so far. */
+  /** Call this once, after the run. */
   finish(): RunActivity {
-    for (const [id, read] of this.#bodies) if (!this.#decoded.has(id)) this.#decoded.set(id, read());
-    const calls = [...this.#calls.values()].map((call) => ({ ...call, ...this.#decoded.get(call.id) }));
+    const calls = [...this.#calls.values()].map((call) => ({ ...call, ...this.#bodies.get(call.id)?.() }));
     const holdings = this.#holdings;
     return {
       calls,
-      connections: [...this.#connections.values()].map((each) => ({ ...each, calls: [...each.calls] })),
-      output: [...this.#output],
-      crashes: [...this.#crashes],
-      exits: [...this.#exits],
+      connections: [...this.#connections.values()],
+      output: this.#output,
+      crashes: this.#crashes,
+      exits: this.#exits,
       ...(holdings && { holdings }),
     };
   }

@@ -15,15 +15,6 @@ import type { EventSentence, RunEvent, RunMessage } from './run-event.ts';
 import type { RunNodes } from './run-nodes.ts';
 import { factOf } from './trace-facts.ts';
 
-/** A placeholder for event 0, in which the nodes boot. It has no trace lines. */
-export const START: TimelineEvent = {
-  index: 0,
-  atMicros: 0,
-  header: { i: 0, atMicros: 0, kind: 'start' },
-  lines: [],
-  change: undefined,
-};
-
 /** An empty list that most events share, which makes a long run faster to transfer to the HTML viewer. */
 const NO_MESSAGES: readonly RunMessage[] = [];
 

@@ -5,18 +5,16 @@
  * This file also runs in browsers.
  */
 import {
-  allowsOvertime,
   Timeline,
   type ActivityListener,
   type Cause,
   type Failure,
-  type Micros,
   type ReportedViolation,
   type Scenario,
   type TimelineEvent,
 } from '@barksim/sim-core';
-import { explainEvent, type StateWrite, type World } from '@barksim/sim-core/internal';
-import { START, toRunEvent } from './describe-event.ts';
+import { explainEvent, findCause, type StateWrite, type World } from '@barksim/sim-core/internal';
+import { toRunEvent } from './describe-event.ts';
 import { Narration } from './narration.ts';
 import { ActivityCollector } from './activity-collector.ts';
 import {
@@ -41,16 +39,6 @@ export interface EventReasons {
   readonly writes: readonly StateWrite[];
   /** A fallback for when `cause` and `writes` are unavailable: the events that led here, except acks and the like. */
   readonly origins: readonly number[];
-}
-
-/** One event in a chain of causes. */
-interface Link {
-  /** The latest event that led to this one, skipping routine ones such as acks. */
-  readonly origin: number | undefined;
-  readonly isRoutine: boolean;
-  readonly node: string | undefined;
-  /** Whether this event logged the same error as the violation, as when a final check attempt fails. */
-  readonly notesProblem: boolean;
 }
 
 /** One complete replay of a run. */
@@ -98,13 +86,9 @@ export class RunModel {
   readonly timeline: Timeline;
   readonly nodes: RunNodes;
   readonly violation: ReportedViolation | undefined;
-  /** The virtual time up to which `activity` was collected. */
-  endMicros: Micros;
   #recording: Recording | undefined = undefined;
   /** Cached batches of events, keyed by their first index. */
   readonly #chunks = new Map<number, readonly TracedEvent[]>();
-  /** Each event's link to the event that caused it, by event index. */
-  readonly #chain: Link[] = [];
   #activity: RunActivity | undefined = undefined;
   readonly #wantsOrigin: ActivityListener['wantsOrigin'];
 
@@ -116,7 +100,6 @@ export class RunModel {
     this.timeline = timeline;
     this.nodes = new RunNodes(timeline.scenario, timeline.plan, timeline.bug);
     this.violation = violation;
-    this.endMicros = timeline.endMicros;
   }
 
   /**
@@ -140,28 +123,9 @@ export class RunModel {
     return run.events;
   }
 
-  /**
-   * Returns a model of the run up to its failure (see `timelineOfFailure`), reusing the events that `record` cached.
-   *
-   * Returns undefined if a new replay is needed instead: either the cache might not cover those events, or locating
-   * their calls in the source takes more than `maxOrigins` stack traces.
-   */
-  recordedFailure(maxOrigins: number): RunModel | undefined {
-    if (this.#recording === undefined) return undefined;
-    const { collector } = this.#recording;
-    const { scenario, plan, untilMicros } = this.timeline;
-    const { property, atMicros } = this.violation!;
-    const hasLaterTries = property === 'finalCheck';
-    const continues = hasLaterTries || allowsOvertime(scenario, plan, atMicros);
-    const hasSameEnd = hasLaterTries || untilMicros === atMicros;
-    if (continues && !hasSameEnd) return undefined;
-    const cut = continues ? undefined : collector.atViolation;
-    if ((cut ?? collector).originCount > maxOrigins) return undefined;
-    const part = new RunModel(this.timeline, this.violation);
-    part.#recording = this.#recording;
-    part.#activity = cut?.activity ?? this.#activity;
-    if (!continues) part.endMicros = atMicros;
-    return part;
+  /** How many stack traces `record` has captured. Infinity if it hasn't been called. */
+  get recordedOrigins(): number {
+    return this.#recording?.collector.originCount ?? Infinity;
   }
 
   /** The calls, output and crashes of all processes. Replays the run, unless `narrate` already has. */
@@ -187,7 +151,10 @@ export class RunModel {
   }
 
   eventAt(index: number): TracedEvent {
-    if (index === 0) return { ...toRunEvent(this.nodes, START), header: START.header, lines: [] };
+    if (index === 0) {
+      const start = { ...this.timeline.eventAt(0), lines: [] };
+      return { ...toRunEvent(this.nodes, start), header: start.header, lines: [] };
+    }
     const first = index - ((index - 1) % CHUNK_SIZE);
     let chunk = this.#chunks.get(first);
     if (chunk === undefined) {
@@ -233,25 +200,21 @@ export class RunModel {
   }
 
   #findOrigins(index: number): number[] {
-    const chain = this.#chain;
-    // Build the chain in one forward pass, because each backward step could replay the run from the start.
-    while (chain.length <= index) chain.push(this.#linkOf(this.timeline.eventAt(chain.length)));
     const origins: number[] = [];
-    for (let at = chain[index]!.origin; at !== undefined && origins.length < MAX_ORIGINS; at = chain[at]!.origin)
-      origins.push(at);
+    let origin = this.#isFailedCheck(index) ? this.#findLastTry(index) : this.findCaller(index);
+    for (; origin !== undefined && origins.length < MAX_ORIGINS; origin = this.findCaller(origin)) origins.push(origin);
     return origins;
   }
 
-  #linkOf({ index, header, lines, cause }: TimelineEvent): Link {
-    const earlier = cause && this.#chain[cause.index]!;
-    const seen = this.violation?.seen ?? '';
-    const nonRoutineCause = earlier?.isRoutine ? earlier.origin : cause?.index;
-    return {
-      origin: this.#isFailedCheck(index) ? this.#findLastTry() : nonRoutineCause,
-      isRoutine: this.nodes.isRoutineEvent(header),
-      node: header.node,
-      notesProblem: lines.some((line) => isProblemOf(seen, factOf(line, 'placed-note')?.problem)),
-    };
+  /** Returns the event that caused this one, skipping routine events such as TCP handshakes. */
+  findCaller(index: number): number | undefined {
+    // Prefer the recording, because each backward step in a long run could replay it from the start.
+    const { events = [] } = this.#recording?.run ?? {};
+    const eventAt = (at: number): TimelineEvent => events[at - (events[0]?.index ?? 0)] ?? this.timeline.eventAt(at);
+    let caller: number | undefined = index;
+    do caller = (this.timeline.hasCheckpoints ? findCause(this.timeline, caller) : eventAt(caller).cause)?.index;
+    while (caller !== undefined && this.nodes.isRoutineEvent(eventAt(caller).header));
+    return caller;
   }
 
   /** Whether this event is when the time for `finalCheck` to pass ran out. No other event directly causes it. */
@@ -261,15 +224,19 @@ export class RunModel {
   }
 
   /**
-   * Returns the last event so far in which the final check failed. Falls back to the test process's last event,
+   * Returns the last event before `end` in which the final check failed. Falls back to the test process's last event,
    * ignoring routine ones such as acks.
    */
-  #findLastTry(): number | undefined {
+  #findLastTry(end: number): number | undefined {
     const tester = this.timeline.scenario.extension?.work?.node;
-    const ofTest = [...this.#chain.keys()].filter((index) => this.#chain[index]!.node === tester);
-    return (
-      ofTest.findLast((index) => this.#chain[index]!.notesProblem) ??
-      ofTest.findLast((index) => !this.#chain[index]!.isRoutine)
-    );
+    let failed: number | undefined;
+    let last: number | undefined;
+    for (const { header, lines } of this.timeline.headers(1, end - 1)) {
+      if (header.node !== tester) continue;
+      if (lines.some((line) => isProblemOf(this.violation!.seen, factOf(line, 'placed-note')?.problem)))
+        failed = header.i;
+      if (!this.nodes.isRoutineEvent(header)) last = header.i;
+    }
+    return failed ?? last;
   }
 }

@@ -11,7 +11,7 @@ import {
   type TraceLine,
 } from '@barksim/sim-core';
 import { CauseFinder, faultStatuses, type World } from '@barksim/sim-core/internal';
-import { START, toRunEvent, toRunMessage, withLosses } from './describe-event.ts';
+import { toRunEvent, toRunMessage, withLosses } from './describe-event.ts';
 import { MessageFates } from './message-fates.ts';
 import { findSplit, type NetworkSplit } from './partitions.ts';
 import { clockMicrosOf } from './replayed-events.ts';
@@ -28,6 +28,7 @@ import { RunFields } from './run-fields.ts';
 import type { RunModel } from './run-model.ts';
 import { followOperations, type RunOperation } from './run-operations.ts';
 import { isTurningPoint } from './turning-points.ts';
+import { isSameValue } from '../rendering/short-texts.ts';
 
 export interface RunOverview {
   readonly nodeNames: readonly string[];
@@ -198,7 +199,7 @@ function traceRun(
   onWorld: (world: World) => void,
 ): void {
   let lines: TraceLine[] = [];
-  let current: TimelineEvent = { ...START, lines };
+  let current: TimelineEvent = { ...timeline.eventAt(0), lines };
   const world = timeline.worldAt(Math.max(0, first - 1), (listened) => {
     const causes = new CauseFinder(listened);
     return (line) => {
@@ -235,20 +236,20 @@ function followChanges(model: RunModel) {
     if (list !== undefined) {
       const holder = { node: name, clockMicros: clockMicrosOf(world, id), nodeNames: nodes.names };
       const held = orNull(() => list(state, holder));
-      if (!isSame(held, holdings[id]!.at(-1)?.holdings))
+      if (!isSameValue(held, holdings[id]!.at(-1)?.holdings))
         holdings[id]!.push({ since: world.eventCount, holdings: held });
     }
     if (read === undefined) return;
     // Read even if the node is down, because its disk can still change. A violation can leave the state unreadable.
     const replica = orNull(() => read(state, world.view.durableDiskOf(id), nodes.names));
-    if (isSame(replica, replicas[id]!.at(-1)?.replica) || (replica === null && !isUp)) return;
+    if (isSameValue(replica, replicas[id]!.at(-1)?.replica) || (replica === null && !isUp)) return;
     replicas[id]!.push({ since: world.eventCount, replica });
   };
   const noteAll = (): void => {
     world.nodes.forEach(noteNode);
     const split = findSplit(world, nodes);
     const { sides = [], cuts = [] } = splits.at(-1) ?? {};
-    if (!isSame([split.sides, split.cuts], [sides, cuts])) splits.push(split);
+    if (!isSameValue([split.sides, split.cuts], [sides, cuts])) splits.push(split);
   };
   return {
     note(current: World): void {
@@ -260,10 +261,6 @@ function followChanges(model: RunModel) {
     },
     finish: () => ({ phases, replicas, holdings, faults: findFaultSpans(world, model.activity), splits }),
   };
-}
-
-function isSame(one: unknown, other: unknown): boolean {
-  return JSON.stringify(one) === JSON.stringify(other);
 }
 
 function findFaultSpans(world: World, { calls }: RunActivity): FaultSpan[] {

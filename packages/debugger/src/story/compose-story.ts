@@ -49,7 +49,7 @@ export interface ComposedStory extends Pick<Story, 'overlap' | 'disk' | 'focus'>
 export function composeStory(run: FailedRun): ComposedStory {
   const { facts, activity, violation, healthyCalls, steps } = run;
   const { eventIndex, atMicros } = violation;
-  const endMicros = steps?.model.endMicros ?? atMicros;
+  const endMicros = steps?.model.timeline.endMicros ?? atMicros;
   const causes = new Causes(run, steps);
   const { values } = causes;
   // Replies don't explain a violation on a protocol node or a Linux server.

@@ -23,13 +23,14 @@ const LEAD_EVENTS = 50;
  * already recorded what is needed.
  */
 export function storyModelOf(model: RunModel, { foundIn }: Pick<Failure, 'foundIn'>): RunModel {
-  const { scenario, seed, serverRecordings, bug = null, untilMicros } = model.timeline;
+  const { scenario, seed, serverRecordings, bug = null, untilMicros, endMicros } = model.timeline;
+  const violation = model.violation!;
   if (scenario.extension === undefined) return model;
-  const recorded = model.recordedFailure(FREE_ORIGINS);
-  if (recorded !== undefined) return recorded;
+  const endsLikeReplay = violation.property === 'finalCheck' || [untilMicros, endMicros].includes(violation.atMicros);
+  if (endsLikeReplay && model.recordedOrigins <= FREE_ORIGINS) return model;
   const plan = { ...model.timeline.plan, ...(serverRecordings && { serverRecordings }) };
   const options = { bug, untilMicros };
-  return modelForStory(scenario, { seed, plan, options, violation: model.violation!, ...(foundIn && { foundIn }) });
+  return modelForStory(scenario, { seed, plan, options, violation, ...(foundIn && { foundIn }) });
 }
 
 /**

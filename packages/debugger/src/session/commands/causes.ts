@@ -2,7 +2,6 @@
 import { DivergenceError } from '@barksim/sim-core';
 import { findLastWrite, type StatePath } from '@barksim/sim-core/internal';
 import type { DebugCursor } from '../../cursor/debug-cursor.ts';
-import { START } from '../../model/describe-event.ts';
 import { formatPath, listPaths } from '../../rendering/paths.ts';
 import { describeEvent } from '../../rendering/trace-lines.ts';
 import { inOneLine } from '../../rendering/values.ts';
@@ -42,14 +41,14 @@ const why: Command = {
       shown.push(earlier(index), `       ${faint(listPaths(paths, PATHS_SHOWN))}`);
     if (writes.length > WRITES_SHOWN) shown.push(`  and ${writes.length - WRITES_SHOWN} earlier events`);
     // No handler runs at a deadline, so its cause could be anywhere in the run.
-    if (event === cursor.model.violation?.eventIndex && cursor.headerAt(event)?.kind === 'deadline')
+    if (event === cursor.model.violation?.eventIndex && cursor.timeline.eventAt(event).header.kind === 'deadline')
       shown.push(...formatStory(withPrintableTexts(storyOf(cursor.model, target)), style.palette, style.width));
     return shown.flatMap((text) => text.split('\n'));
   },
 };
 
 function describeAt({ cursor, style }: CommandContext, event: number): string {
-  return describeEvent(cursor.headerAt(event) ?? START.header, style);
+  return describeEvent(cursor.timeline.eventAt(event).header, style);
 }
 
 /** Formats a value from a node's state. Adds the node's name if the value appears to be a node id. */
