@@ -26,7 +26,7 @@ export { describeEntryChange } from './rendering/file-text.ts';
 export { formatBody, formatJson, isJson } from './calls/format-body.ts';
 export { escapeMarkup } from './rendering/markup.ts';
 export { createPalette, PLAIN, type Style } from './rendering/palette.ts';
-export { payloadDescriberOf } from './model/run-nodes.ts';
+export { RunNodes } from './model/run-nodes.ts';
 export { describeTraceLine, formatTraceLines } from './rendering/trace-lines.ts';
 export { formatLatency, shortened } from './rendering/values.ts';
 export { printable, withPrintableTexts } from './rendering/printable.ts';

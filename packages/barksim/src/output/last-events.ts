@@ -1,5 +1,5 @@
 /** Produces the `--events` output. */
-import { formatTraceLines, payloadDescriberOf } from '@barksim/debugger';
+import { formatTraceLines, RunNodes } from '@barksim/debugger';
 import {
   callFromEventLoop,
   replayOptions,
@@ -29,6 +29,6 @@ export async function describeLastEvents(
   const options = { ...replayOptions(failure), shortOvertime: { violation, laterEvents: 0 }, peek };
   await callFromEventLoop(() => runSeed(scenario, seed, options));
   const masked = lines.map((line) => ({ ...line, data: mask(line.data), ...(line.fact && { fact: mask(line.fact) }) }));
-  const describe = payloadDescriberOf(scenario, failure);
+  const describe = new RunNodes(scenario, failure.plan, failure.options.bug ?? undefined).describePayload;
   return ['', style.strong('The last events'), ...formatTraceLines(masked, { style, width, describe, nodeNames })];
 }

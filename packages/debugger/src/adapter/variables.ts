@@ -2,7 +2,7 @@
 import type { StatePath } from '@barksim/sim-core/internal';
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import { formatPath } from '../rendering/paths.ts';
-import { isObject, toKey } from '../rendering/short-values.ts';
+import { isObject, partsOf, toKey } from '../rendering/short-values.ts';
 import { inOneLine } from '../rendering/values.ts';
 
 const VALUE_WIDTH = 200;
@@ -42,15 +42,15 @@ export class Variables {
 
   /** Like `add`, but returns 0 for a primitive. If the value is in a node's state, `place` is its location there. */
   addValue(value: unknown, place?: StatePlace): number {
-    const describe = ([key, child]: [string | number, unknown]): DebugProtocol.Variable => {
-      const childPlace = place && { ...place, path: [...place.path, key] };
-      const reference = isObject(child) && entriesOf(child).length > 0 ? this.addValue(child, childPlace) : 0;
+    const describe = ([key, child]: readonly [unknown, unknown]): DebugProtocol.Variable => {
+      const childPlace = place && { ...place, path: [...place.path, key as string] };
+      const reference = isObject(child) && partsOf(child).length > 0 ? this.addValue(child, childPlace) : 0;
       return {
         ...variable(String(key), inOneLine(child, VALUE_WIDTH), reference),
         ...(childPlace && { evaluateName: `state ${childPlace.node} ${formatPath(childPlace.path)}` }),
       };
     };
-    return isObject(value) ? this.add(() => entriesOf(value).map(describe), place) : 0;
+    return isObject(value) ? this.add(() => partsOf(value).map(describe), place) : 0;
   }
 
   childrenOf(reference: number): Children {
@@ -62,10 +62,4 @@ export class Variables {
     const place = this.#containers.get(reference)?.place;
     return place && { ...place, path: [...place.path, toKey(name)] };
   }
-}
-
-function entriesOf(value: object): [string | number, unknown][] {
-  if (value instanceof Map) return [...value] as [string | number, unknown][];
-  if (value instanceof Set || Array.isArray(value)) return [...[...(value as Iterable<unknown>)].entries()];
-  return Object.entries(value);
 }

@@ -7,7 +7,6 @@ import {
   type Micros,
   type Plan,
   type Timeline,
-  type TraceLine,
 } from '@barksim/sim-core';
 import { findCause } from '@barksim/sim-core/internal';
 import { RunModel } from '../model/run-model.ts';
@@ -89,29 +88,21 @@ function intervene(timeline: Timeline, change: EventChange): ChangedPlan {
   if (cause.atMicros >= quietFrom(timeline)) throw new ChangeError(TOO_LATE);
   const { on } = cause;
   const intervention = { on, action, ...(change.action === 'delay' && { delayMicros: change.delayMicros }) };
+  const { kind, node, from, type } = header;
+  const handled =
+    kind === 'timer'
+      ? `${node}'s ${type} timer`
+      : `${from}'s ${new RunModel(timeline).nodes.nameMessage(header)} to ${node}`;
   const others = timeline.plan.interventions?.filter((other) => other.on !== on) ?? [];
   return {
     plan: { ...timeline.plan, interventions: [...others, intervention as Intervention] },
-    description: describe(change, nameHandled(timeline, header)),
+    description: describe(change, handled),
   };
 }
 
-/** Describes the message or timer that an event handled, including the nodes involved. */
-function nameHandled(timeline: Timeline, header: TraceLine): string {
-  const { kind, node, from, type } = header;
-  if (kind === 'timer') return `${node}'s ${type} timer`;
-  return `${from}'s ${new RunModel(timeline).nodes.nameMessage(header)} to ${node}`;
-}
-
+/** `handled` names the message or timer, and the nodes involved. */
 function describe(change: EventChange, handled: string): string {
-  switch (change.action) {
-    case 'drop':
-      return `without ${handled}`;
-    case 'delay':
-      return `with ${handled} ${formatMicros(change.delayMicros)} later`;
-    case 'duplicate':
-      return `with a second copy of ${handled}`;
-    case 'fire':
-      return `with ${handled} fired immediately`;
-  }
+  if (change.action === 'delay') return `with ${handled} ${formatMicros(change.delayMicros)} later`;
+  if (change.action === 'fire') return `with ${handled} fired immediately`;
+  return change.action === 'drop' ? `without ${handled}` : `with a second copy of ${handled}`;
 }

@@ -10,11 +10,9 @@ import { inColumns, visibleLength } from '../rendering/columns.ts';
 import { formatBody } from './format-body.ts';
 import type { Palette } from '../rendering/palette.ts';
 import { formatLatency, shortened } from '../rendering/values.ts';
+import type { LineStyle } from '../rendering/trace-lines.ts';
 
-export interface CallStyle {
-  readonly palette: Palette;
-  readonly width: number;
-}
+export type CallStyle = Pick<LineStyle, 'palette' | 'width'>;
 
 const MAX_OUTCOME_WIDTH = 28;
 const MIN_TITLE_WIDTH = 20;

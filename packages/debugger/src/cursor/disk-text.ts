@@ -11,6 +11,7 @@ interface DiskStyle extends Pick<LineStyle, 'palette' | 'width'> {
 }
 
 type LogSave = DiskImage['logs'][number][1];
+type FileSave = Partial<DiskImage['files'][number][1]>;
 
 export const RECORDS_SHOWN = 5;
 const BYTES_SHOWN = 16;
@@ -26,9 +27,10 @@ export function describeDisk(node: DebugNode, style: DiskStyle, records = RECORD
     pending === 0 ? 'all durable' : `${pending} ${pending === 1 ? 'write is' : 'writes are'} not durable${sync}`;
   const lines = [`${style.palette.node(node.name)}: ${status}`];
   for (const [name, log] of saved.logs) lines.push(...describeLog(name, log, records, style));
-  const files = node.nodeKind.inspector.filesOf?.(saved);
-  if (files === undefined) lines.push(...describeCells(saved, style), ...describeFiles(saved, style));
-  else lines.push(...files.flatMap((file) => describeNamedFile(file, style)));
+  const named = node.nodeKind.inspector.filesOf?.(saved);
+  if (named === undefined) lines.push(...describeCells(saved, style));
+  const files = named ?? saved.files.map(([name, file]) => ({ path: `file ${name}`, ...file }));
+  lines.push(...files.flatMap((file) => describeFile(file, style)));
   if (lines.length === 1) lines.push('  empty');
   // File and cell names can contain credentials too.
   return style.mask(lines);
@@ -78,28 +80,19 @@ function describeStored(name: string, value: unknown, { mask, width }: DiskStyle
   return inOneLine(maskAt(mask, [name], value), width - 24);
 }
 
-function describeFiles(saved: DiskImage, style: DiskStyle): string[] {
-  const show = (bytes: Uint8Array | undefined, missing: string): string =>
-    bytes === undefined ? missing : `${counted(bytes.length, 'byte')}  ${startOf(bytes)}`;
-  return saved.files.flatMap(([name, file]) => {
-    const lines = [`  file ${style.palette.type(name)}  ${show(file.bytes, 'absent')}`];
-    if (!areEqual(file.bytes, file.durable))
-      lines.push(style.palette.bad(`    not durable; durable content: ${show(file.durable, 'none')}`));
-    for (const { label, offset, length, bytes } of file.damage ?? []) {
-      const seen = bytes === null ? 'EIO on read' : `reads as ${startOf(bytes)}`;
-      lines.push(style.palette.bad(`    damaged (${label}): bytes ${offset} to ${offset + length}, ${seen}`));
-    }
-    return lines;
-  });
-}
-
-/** Describes a file on a Node.js process's disk. */
-function describeNamedFile({ path, bytes, durable }: NamedFile, style: DiskStyle): string[] {
+function describeFile(
+  { path, bytes, durable, damage }: NamedFile & Pick<FileSave, 'damage'>,
+  style: DiskStyle,
+): string[] {
   const contentStyle = { ...style, width: style.width - path.length - 24 };
   const show = (content: Uint8Array | undefined): string =>
     content === undefined ? 'none' : `${counted(content.length, 'byte')}  ${textOrBytes(content, contentStyle)}`;
   const lines = [`  ${style.palette.type(path)}  ${bytes === undefined ? 'deleted' : show(bytes)}`];
   if (!areEqual(bytes, durable)) lines.push(style.palette.bad(`    not durable; durable content: ${show(durable)}`));
+  for (const { label, offset, length, bytes: read } of damage ?? []) {
+    const seen = read === null ? 'EIO on read' : `reads as ${startOf(read)}`;
+    lines.push(style.palette.bad(`    damaged (${label}): bytes ${offset} to ${offset + length}, ${seen}`));
+  }
   return lines;
 }
 

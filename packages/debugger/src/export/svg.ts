@@ -25,6 +25,9 @@ const CHARACTER_WIDTH = 6.6;
 const BOLD_CHARACTER_WIDTH = 7.6;
 const SMALL_CHARACTER_WIDTH = 5.5;
 
+/** The tip is 8 units from the base, so `refX` leaves room for the event's dot. */
+const ARROWHEAD = { id: 'head', markerWidth: 8, markerHeight: 7, refX: 13, refY: 3.5, orient: 'auto' };
+
 const STYLE = `
   svg { --paper: #fcfbf8; --ink: #1c2429; --soft: #5d6870; --lane: #b9b5a8; --bad: #b3122d; --fault: #8a5a10 }
   @media (prefers-color-scheme: dark) {
@@ -42,7 +45,7 @@ const STYLE = `
   .lost { stroke: var(--bad); stroke-dasharray: 4 3 } .cross { stroke: var(--bad) }
   .paper { fill: var(--paper) }
   .event { fill: var(--ink) }
-  .head { fill: var(--soft) }
+  .head { fill: var(--soft) } .arrow { marker-end: url(#head) }
   .band { fill: var(--bad); opacity: 0.1 }
   text.bad { fill: var(--bad) } .strong { font-weight: 600 }
   text.fault, path.fault { fill: var(--fault) }
@@ -82,6 +85,7 @@ export function toSvg({ failure, events }: ExportedRun): string {
 
   const parts = [
     tag('style', {}, STYLE),
+    tag('marker', ARROWHEAD, tag('path', { class: 'head', d: 'M0 0l8 3.5l-8 3.5z' })),
     tag('rect', { class: 'paper', width: WIDTH, height, rx: 6 }),
     ...title.map(({ line, kind }, at) => textAt(MARGIN, MARGIN + (at + 0.5) * LINE_HEIGHT, kind, line)),
   ];
@@ -102,7 +106,10 @@ export function toSvg({ failure, events }: ExportedRun): string {
       const to = laneOf(arrival.to);
       // If the sending event isn't shown, start the arrow just above this row.
       const start = rowOf.get(event.cause ?? -1)?.y ?? y - LINE_HEIGHT;
-      parts.push(arrow(from, start, to, y), labelBetween(from, start, to, y, arrival.name));
+      parts.push(
+        tag('path', { class: 'message arrow', d: `M${round(from)} ${round(start)}L${round(to)} ${round(y)}` }),
+      );
+      parts.push(labelBetween(from, start, to, y, arrival.name));
     }
     for (const [place, { from, to, name }] of losses.entries()) {
       const side = Math.sign(laneOf(to) - laneOf(from));
@@ -129,20 +136,6 @@ export function toSvg({ failure, events }: ExportedRun): string {
     { xmlns: 'http://www.w3.org/2000/svg', width: WIDTH, height, viewBox: `0 0 ${WIDTH} ${height}`, role: 'img' },
     `\n${tag('title', {}, escapeMarkup(`${violation.property}: ${violation.seen}`))}\n${parts.join('\n')}\n`,
   )}\n`;
-}
-
-function arrow(x1: number, y1: number, x2: number, y2: number): string {
-  const length = Math.hypot(x2 - x1, y2 - y1);
-  const dx = (x2 - x1) / length;
-  const dy = (y2 - y1) / length;
-  const endX = x2 - 5 * dx;
-  const endY = y2 - 5 * dy;
-  const wing = (side: number): string =>
-    `${round(endX - 8 * dx + side * 3.5 * dy)} ${round(endY - 8 * dy - side * 3.5 * dx)}`;
-  return (
-    tag('path', { class: 'message', d: `M${round(x1)} ${round(y1)}L${round(endX)} ${round(endY)}` }) +
-    tag('path', { class: 'head', d: `M${round(endX)} ${round(endY)}L${wing(1)}L${wing(-1)}z` })
-  );
 }
 
 /** Labels a message near its arrowhead, because the middle of a long arrow crosses other rows. */

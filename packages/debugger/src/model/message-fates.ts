@@ -10,9 +10,9 @@ export interface SentMessage {
   /** The indexes of the events that delivered the message. A duplicated message has several. */
   readonly arrivals: readonly number[];
   /** The `drop` trace line, if the message was lost. */
-  readonly drop: TraceLine | undefined;
+  readonly drop?: TraceLine;
   /** Whether a fault has held the message back. It may have arrived since. */
-  readonly isHeld: boolean;
+  readonly isHeld?: boolean;
 }
 
 interface Sent extends SentMessage {
@@ -20,8 +20,8 @@ interface Sent extends SentMessage {
   readonly order: number;
 
   readonly arrivals: number[];
-  drop: TraceLine | undefined;
-  isHeld: boolean;
+  drop?: TraceLine;
+  isHeld?: boolean;
   /** Number of sends minus number of arrivals. */
   arrivalsDue: number;
 }
@@ -40,8 +40,8 @@ export class MessageFates {
   readonly #arrivals = new Map<number, { readonly sent: Sent; readonly remark: string }>();
   /** Messages, keyed by the event whose handler sent them. */
   readonly #sent = new Map<number, Sent[]>();
-  /** Lost messages, keyed by the event in which they entered the network. */
-  readonly #losses = new Map<number, Set<Sent>>();
+  /** Messages, keyed by the event in which they entered the network. */
+  readonly #released = new Map<number, Sent[]>();
   /** Each receiver's deliveries and losses, in order. */
   readonly #ends = new Map<string, { readonly index: number; readonly sent: Sent }[]>();
   #sentCount = 0;
@@ -72,25 +72,17 @@ export class MessageFates {
     this.#sentCount += 1;
     const arrivalsDue = (link.sent.get(message)?.arrivalsDue ?? 0) + 1;
     const senderIndex = link.awaitingSync.get(message) ?? line.i;
-    const sent = {
-      order: this.#sentCount,
-      line,
-      senderIndex,
-      arrivals: [],
-      drop: undefined,
-      isHeld: false,
-      arrivalsDue,
-    };
+    const sent: Sent = { order: this.#sentCount, line, senderIndex, arrivals: [], arrivalsDue };
     link.awaitingSync.delete(message);
     link.sent.set(message, sent);
     addToGroup(this.#sent, senderIndex, sent);
+    addToGroup(this.#released, line.i, sent);
   }
 
   #noteDrop(line: TraceLine): void {
     const sent = this.#linkOf(line).sent.get((line.data as { readonly message: object }).message);
     if (sent === undefined) return;
     sent.drop = line;
-    this.#losses.set(sent.line.i, (this.#losses.get(sent.line.i) ?? new Set()).add(sent));
     addToGroup(this.#ends, line.to!, { index: line.i, sent });
   }
 
@@ -139,7 +131,7 @@ export class MessageFates {
 
   /** Returns an event's `send` lines for the messages that were lost, in send order. */
   lostIn(eventIndex: number): TraceLine[] {
-    return [...(this.#losses.get(eventIndex) ?? [])].sort((a, b) => a.order - b.order).map(({ line }) => line);
+    return (this.#released.get(eventIndex) ?? []).flatMap(({ line, drop }) => (drop === undefined ? [] : line));
   }
 
   /** Returns a remark if the event's message is late or a duplicate, and an empty string otherwise. */

@@ -4,7 +4,6 @@ import {
   findFaultDefinition,
   nodeKindOf,
   targetsOf,
-  type Failure,
   type Fault,
   type FaultDefinition,
   type Narrator,
@@ -70,6 +69,9 @@ export class RunNodes {
     return nodeKindOf(this.#specs.get(node)?.program ?? {}).inspector;
   }
 
+  /** Describes a message or timer using the node's own `describe` hook, if it has one. */
+  readonly describePayload = (payload: unknown, node: string) => this.inspectorOf(node).describe?.(payload as Typed);
+
   /** Looks up a fault's definition, including fault kinds added by the scenario's nodes. */
   definitionOf({ kind }: Fault): FaultDefinition | undefined {
     return findFaultDefinition(kind, this.#scenario);
@@ -114,13 +116,4 @@ export class RunNodes {
   isRoutine({ from, data }: TraceLine): boolean {
     return this.narratorOf(from).isRoutine?.(data) === true;
   }
-}
-
-/** Returns a function that describes a failed run's messages and timers, using the node's own `describe` hook. */
-export function payloadDescriberOf(
-  scenario: Scenario,
-  { plan, options }: Failure,
-): (payload: unknown, node: string) => string | undefined {
-  const nodes = new RunNodes(scenario, plan, options.bug ?? undefined);
-  return (payload, node) => nodes.inspectorOf(node).describe?.(payload as Typed);
 }

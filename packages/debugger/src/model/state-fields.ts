@@ -11,7 +11,7 @@ export interface StateField {
   /** The path within `ownState`. Records with fixed keys are split into one field per key, like `metadata.epoch`. */
   readonly path: StatePath;
   /** A `log` is an array, or a record or Map with numeric keys. A `tick` field only measures time. */
-  readonly kind: 'constant' | 'rare' | 'frequent' | 'log' | 'tick';
+  readonly kind: 'constant' | 'changing' | 'log' | 'tick';
   /** How many events change the field, not counting restarts. */
   readonly changeCount: number;
 }
@@ -30,8 +30,8 @@ interface Group {
 }
 
 const MAX_FIELD_DEPTH = 3;
-/** A field is rare if it changes at most `count` times, or in at most `share` of the events. */
-const RARE = { count: 12, share: 0.05 };
+/** More than this many changes or items are unlikely to follow a pattern by chance. */
+const FEW = 12;
 /** A tick counter must change in at least `count` timer events, and in at least `share` of all timer events. */
 const TICK = { count: 4, share: 0.1 };
 
@@ -107,7 +107,7 @@ export class StateFields {
       return { ...field, kind: 'tick' };
     if (steps.length === 0) return { ...field, kind: 'constant' };
     if (growsAtEnd(path, steps) && !this.ids.areIn(path)) return { ...field, kind: 'log' };
-    return { ...field, kind: steps.length <= Math.max(RARE.count, RARE.share * all.length) ? 'rare' : 'frequent' };
+    return { ...field, kind: 'changing' };
   }
 }
 
@@ -136,7 +136,7 @@ function measuresTime(steps: readonly Step[], all: readonly Step[]): boolean {
   if (ticks < Math.max(TICK.count, TICK.share * timers)) return false;
   const differences = steps.flatMap((step) => step.differences);
   if (!differences.every(({ after }) => ['number', 'boolean', 'undefined'].includes(typeof after))) return false;
-  const countsTimers = ticks === timers && ticks === steps.length && ticks > RARE.count;
+  const countsTimers = ticks === timers && ticks === steps.length && ticks > FEW;
   return countsTimers || differences.some(({ before, after }) => Number(after) < Number(before));
 }
 
@@ -149,6 +149,6 @@ function growsAtEnd({ length }: StatePath, steps: readonly Step[]): boolean {
     .flatMap(({ differences }) => differences)
     .filter(({ path }) => path.length === length + 1 && typeof path[length] === 'number');
   const added = items.filter(({ before }) => before === undefined).map(({ path }) => path[length] as number);
-  const isNumbered = added.some((key) => key <= 1) || new Set(added).size > RARE.count;
+  const isNumbered = added.some((key) => key <= 1) || new Set(added).size > FEW;
   return isNumbered && added.length > 2 * (items.length - added.length);
 }

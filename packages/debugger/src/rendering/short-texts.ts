@@ -93,20 +93,11 @@ function hasSameParts(one: unknown, other: unknown, compared: Compared<boolean>)
   if (one instanceof Set && other instanceof Set) return isSameValue([...one], [...other], compared);
   if (Array.isArray(one) && Array.isArray(other))
     return one.length === other.length && one.every((item, at) => isSameValue(item, other[at], compared));
-  const left = entriesOf(one);
-  const right = entriesOf(other);
-  if (left === undefined || left.size !== right?.size) return false;
-  for (const [key, value] of left) if (!right.has(key) || !isSameValue(value, right.get(key), compared)) return false;
-  return true;
+  const keys = differingKeys(one, other);
+  return keys?.every((key) => isSameValue(partAt(one, key), partAt(other, key), compared)) ?? false;
 }
 
 /** Whether a change is worth showing. Timer ids change constantly and mean nothing to a reader. */
 export function isWorthShowing(path: string): boolean {
   return !/timer$/i.test(path);
-}
-
-function entriesOf(value: unknown): ReadonlyMap<unknown, unknown> | undefined {
-  if (value instanceof Map) return value;
-  if (typeof value !== 'object' || value === null || value instanceof Set) return undefined;
-  return new Map(Object.entries(value).map(([key, item]) => [toKey(key), item]));
 }

@@ -1,5 +1,5 @@
 /** A debug session, independent of any terminal. It executes commands and returns the lines to print. */
-import { Timeline, type Typed } from '@barksim/sim-core';
+import { Timeline } from '@barksim/sim-core';
 import { UnknownNameError } from '@barksim/sim-core/internal';
 import { ChangeError } from '../branches/change.ts';
 import type { Branch } from '../branches/run-branch.ts';
@@ -51,7 +51,7 @@ export class DebugSession implements CommandContext {
         return width();
       },
       nodeNames: nodes.names,
-      describe: (payload, node) => nodes.inspectorOf(node).describe?.(payload as Typed),
+      describe: nodes.describePayload,
     };
   }
 

@@ -3,14 +3,14 @@ import path from 'node:path';
 import { formatMicros, type ReportedViolation, type SourcePlace, type TraceLine } from '@barksim/sim-core';
 import type { DebugCursor } from '../../cursor/debug-cursor.ts';
 import { findSteps } from '../../model/find-calls.ts';
-import type { CrashedFile } from '../../model/run-activity.ts';
 import { describePlace, describeStep, type CallStyle } from '../../calls/call-text.ts';
 import { changedFields } from '../../rendering/changes.ts';
-import { describeEntryChange } from '../../rendering/file-text.ts';
 import { describeEffect, describeEvent } from '../../rendering/trace-lines.ts';
 import { printable } from '../../rendering/printable.ts';
 import { shortened } from '../../rendering/values.ts';
 import type { CommandContext } from '../command.ts';
+import { readCrash } from '../../story/facts/list-facts.ts';
+import { lifeSentence } from '../../story/sentences/outage-lines.ts';
 
 const DETAIL_LINES = 12;
 /** How many source lines to show before and after the highlighted line. */
@@ -71,24 +71,15 @@ export function listSource({ file, line }: SourcePlace, around: number, { palett
 export function describeActivity(cursor: DebugCursor, style: CallStyle): string[] {
   const { activity } = cursor.model;
   const steps = findSteps(activity, cursor.position);
-  const losses = activity.crashes
-    .filter(({ eventIndex }) => eventIndex === cursor.position)
-    .flatMap(({ node, files }) =>
-      files.filter(({ before, after }) => before !== after).map((file) => printable(`${node} ${describeLoss(file)}`)),
-    );
+  const crashes = activity.crashes.filter(({ eventIndex }) => eventIndex === cursor.position);
+  const losses = crashes.flatMap((crash) => readCrash(crash, false));
   return [
     ...steps.slice(0, DETAIL_LINES).map((step) => describeStep(step, style)),
     ...(steps.length > DETAIL_LINES
       ? [style.palette.faint(`and ${steps.length - DETAIL_LINES} more (type \`calls\`)`)]
       : []),
-    ...[...new Set(losses)].slice(0, DETAIL_LINES).map(style.palette.bad),
+    ...losses.map((loss) => style.palette.bad(printable(lifeSentence(loss).text))),
   ];
-}
-
-function describeLoss({ path, before, after, lostEntry }: CrashedFile): string {
-  if (lostEntry !== undefined) return `loses ${describeEntryChange(lostEntry)}: the directory was not synced`;
-  const sizeOf = (content: string | null): string => (content === null ? 'no file' : `${content.length} characters`);
-  return `loses writes to ${path}: ${sizeOf(before)} -> ${sizeOf(after)}`;
 }
 
 export function describeViolation(violation: ReportedViolation, { cursor, style }: CommandContext): string[] {

@@ -6,6 +6,7 @@ import type { Palette } from '../../rendering/palette.ts';
 import { inFull } from '../../rendering/values.ts';
 import { parseCount, type Command } from '../command.ts';
 import { parseNode } from './inspection.ts';
+import type { DebugCursor, DebugNode } from '../../cursor/debug-cursor.ts';
 
 const message: Command = {
   usage: 'message',
@@ -31,6 +32,15 @@ function describeOutput({ eventIndex, atMicros, text, place }: OutputLine, palet
   ];
 }
 
+/** Returns a node's notes up to the current event. */
+function listNotes({ timeline, position }: DebugCursor, { name, nodeKind }: DebugNode): OutputLine[] {
+  const isShown = ({ kind, node, type }: TraceLine): boolean =>
+    kind === 'note' && node === name && (type !== 'detail' || nodeKind.canCheckpoint);
+  const notes = timeline.eventAt(0).lines.filter(isShown);
+  for (const { lines } of timeline.headers(1, position)) notes.push(...lines.filter(isShown));
+  return notes.map(({ i, atMicros, data }) => ({ eventIndex: i, atMicros, node: name, text: String(data) }));
+}
+
 const output: Command = {
   usage: 'output [node] [n]',
   shortForms: ['o'],
@@ -41,31 +51,13 @@ const output: Command = {
     const { cursor, style } = context;
     const node = parseNode(context, words[0]);
     const count = parseCount(words[1], 20, 1, 'number of messages');
-    const { palette } = style;
     const printed = cursor.model.activity.output.filter(
       (line) => line.node === node.name && line.eventIndex <= cursor.position,
     );
     // Prefer console output. Servers such as PostgreSQL only produce notes.
-    if (printed.length > 0) return printed.slice(-count).flatMap((line) => describeOutput(line, palette));
-    let notes: TraceLine[] = [];
-    // Search backward, one checkpoint interval at a time.
-    for (let end = cursor.position; notes.length < count;) {
-      const start = cursor.timeline.checkpointBefore(end);
-      const events = end === 0 ? [cursor.timeline.eventAt(0)] : [...cursor.timeline.headers(start + 1, end)];
-      const found = events.flatMap(({ lines }) =>
-        lines.filter(
-          (line) =>
-            line.kind === 'note' && line.node === node.name && (line.type !== 'detail' || node.nodeKind.canCheckpoint),
-        ),
-      );
-      notes = [...found, ...notes];
-      if (end === 0) break;
-      end = start;
-    }
-    if (notes.length === 0) return [`${style.palette.node(node.name)} has written nothing yet.`];
-    return notes
-      .slice(-count)
-      .map(({ i, atMicros, data }) => `  #${i}  ${style.palette.time(formatMicros(atMicros))}  ${String(data)}`);
+    const shown = printed.length > 0 ? printed : listNotes(cursor, node);
+    if (shown.length === 0) return [`${style.palette.node(node.name)} has written nothing yet.`];
+    return shown.slice(-count).flatMap((line) => describeOutput(line, style.palette));
   },
   complete: ({ cursor }) => cursor.vocabulary.nodes,
 };

@@ -191,7 +191,7 @@ function readLine(line: TraceLine, at: Moment, nodes: RunNodes, connections: rea
   return [{ kind: 'fault', at, node, fault, targets: nodes.targetsOf(plan), broken: findBrokenAt(at, connections) }];
 }
 
-function readCrash({ eventIndex, atMicros, node, files }: RunCrash, listsFiles: boolean): LifeFact[] {
+export function readCrash({ eventIndex, atMicros, node, files }: RunCrash, listsFiles: boolean): LifeFact[] {
   const at = { eventIndex, atMicros, order: eventIndex + END_OF_EVENT };
   const changed = files.filter(({ before, after }) => before !== after);
   const entries = changed.filter(({ lostEntry }) => lostEntry !== undefined);
