@@ -18,8 +18,7 @@ export { buildOverview, type NodePhase, type OverviewEvent, type RunOverview } f
 export { findTurningPoints } from './model/turning-points.ts';
 export { reportedStoryOf, storyOf, toSavedStory, withStory } from './story/build-story.ts';
 export type { BranchChange } from './branches/change.ts';
-export { runBranch, type Branch } from './branches/run-branch.ts';
-export { failureIn } from './failure-in.ts';
+export { failureIn, runBranch, type Branch } from './branches/run-branch.ts';
 
 // Text
 export { describeEntryChange } from './rendering/file-text.ts';

@@ -17,6 +17,7 @@ import type { CallFact, Fact, Moment } from '../src/story/facts/facts.ts';
 import { findFirstDifference } from '../src/story/remarks/first-difference.ts';
 import { composeStory, type FailedRun, type ComposedStory } from '../src/story/compose-story.ts';
 import { lifeSentence } from '../src/story/sentences/outage-lines.ts';
+import { withoutSteps } from './calls/activity.ts';
 
 /** Events are 30 ms apart. */
 const at = (eventIndex: number): Moment => ({ eventIndex, atMicros: eventIndex * 30_000, order: eventIndex });
@@ -58,24 +59,30 @@ const fault = (index: number, kind: 'pause' | 'kill', seconds = 1): Fact => ({
   kind: 'fault',
   at: at(index),
   node: '',
-  fault: { type: 'planned', plan: { kind, nodes: [1], at: at(index).atMicros, until: seconds * 1_000_000 } },
+  fault: {
+    type: 'planned',
+    plan: { kind, nodes: [1], at: at(index).atMicros, until: seconds * 1_000_000 },
+    definition: findFaultDefinition(kind),
+  },
   targets: ['queue'],
 });
 const others = (first: number): Fact[] =>
   Array.from({ length: 30 }, (_, n) => call(first + 2 * n, `GET /users/${first + n}`, ''));
 
 function render(seen: string, facts: readonly Fact[], run: Partial<FailedRun> = {}): ComposedStory {
-  return composeStory({
-    facts: facts.toSorted((a, b) => a.at.order - b.at.order),
-    violation: violationWith(seen),
-    isShrunk: true,
-    healthyCalls: undefined,
-    nodeNames: ['worker', 'queue'],
-    blackBoxes: [],
-    tester: undefined,
-    activity: { calls: [], output: [], crashes: [], exits: [] },
-    ...run,
-  });
+  return composeStory(
+    withoutSteps({
+      facts: facts.toSorted((a, b) => a.at.order - b.at.order),
+      violation: violationWith(seen),
+      isShrunk: true,
+      healthyCalls: undefined,
+      nodeNames: ['worker', 'queue'],
+      blackBoxes: [],
+      tester: undefined,
+      activity: { calls: [], output: [], crashes: [], exits: [] },
+      ...run,
+    }),
+  );
 }
 
 function violationWith(seen: string, ...about: TraceFact[]): ReportedViolation {

@@ -51,11 +51,10 @@ describe('story remarks', () => {
     expect(fatesOf(events).lostIn(1)).toMatchObject([{ type: 'second' }]);
   });
 
-  it('report nodes that never reply and nodes that are silent', () => {
+  it('report nodes that never reply', () => {
     const requests = [4, 5, 6].map((index) => event(index, arrival(first)));
     const events = [event(1, { node: 'b' }, [{ from: 'b', to: 'a', data: second }]), ...requests];
-    expect(describeSilence(events, ['a', 'b'], { eventIndex: 9, atMicros: 20_000 })).toMatchObject([
-      { eventIndex: 9, text: 'a has sent nothing' },
+    expect(describeSilence(events, ['a', 'b'])).toMatchObject([
       { eventIndex: 4, text: 'From here on, b receives 3 messages such as first from a, and never replies' },
     ]);
   });

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { failureOf, runSeed, type AnyProgram, type Narrator, type Scenario, type SourcePlace } from '@barksim/sim-core';
-import { PlainNarrator } from '../src/model/plain-narrator.ts';
+import * as plainNarrator from '../src/model/plain-narrator.ts';
 import { storyInLines } from '../src/report/story-text.ts';
 import { withStory } from '../src/story/build-story.ts';
 import { CONSTANT_NETWORK, relayScenario } from './support/relay-scenario.ts';
@@ -283,14 +283,12 @@ describe('the story of a state machine without a narrator', () => {
   ])('keeps its lines and its nodes if every sentence %s', (_claim, predicate) => {
     const scenarios = [quiet, relay, forgetful];
     const usual = scenarios.map(choiceOf);
-    // oxlint-disable-next-line typescript/unbound-method -- It is called with its object.
-    const { event } = PlainNarrator.prototype;
-    const reworded = vi.spyOn(PlainNarrator.prototype, 'event').mockImplementation(function (
-      this: PlainNarrator,
-      told,
-    ) {
-      return event.call(this, told).map((sentence) => ({ ...sentence, text: told.node + predicate }));
-    });
+    const { narrateLine } = plainNarrator;
+    const reworded = vi
+      .spyOn(plainNarrator, 'narrateLine')
+      .mockImplementation((node, ...rest) =>
+        narrateLine(node, ...rest).map((sentence) => ({ ...sentence, text: node + predicate })),
+      );
     onTestFinished(() => reworded.mockRestore());
     expect(scenarios.map(choiceOf)).toEqual(usual);
     expect(reworded).toHaveBeenCalled();

@@ -10,7 +10,6 @@ import { CanceledError, type Direction, type MoveResult, type StepKind } from '.
 import { formatPath } from '../rendering/paths.ts';
 import { parseCriterion } from '../session/commands/navigation.ts';
 import { DebugSession } from '../session/debug-session.ts';
-import { openAtFocus } from '../session/open-at-focus.ts';
 import type { DebugTarget } from '../target.ts';
 import { Breakpoints, type Stop } from './breakpoints.ts';
 import { findStepTarget } from './event-steps.ts';
@@ -210,7 +209,7 @@ export class DebuggedRun {
 
   async #hasLines(): Promise<boolean> {
     try {
-      return (this.#isByLine ??= this.#lines.isAvailable && (await this.#lines.files()).length > 0);
+      return (this.#isByLine ??= this.#lines.isAvailable && (await this.#lines.request('files')).length > 0);
     } catch (error) {
       if (error instanceof CanceledError) throw error;
       if (this.#isByLine === undefined) this.#notify(`Stepping by event instead of by line: ${messageOf(error)}`);
@@ -270,7 +269,7 @@ export class DebuggedRun {
     const { violation } = cursor.timeline;
     if (violation === undefined) return { reason: 'entry' };
     // Move to the event first, in case the user cancels the search for the line.
-    const text = openAtFocus(cursor, this.#session.target, 'click Continue').join('\n');
+    const text = this.#session.moveToFocus('click Continue').join('\n');
     const isFocus = cursor.focus !== undefined;
     // Also print the violation, because VS Code doesn't always show its exception popup in the event list, and closes
     // the popup after one step.

@@ -1,5 +1,5 @@
 /** Presents events to an editor as stack frames, with their calls, state and causes as scopes. */
-import { nodeStatuses, shownState, type World } from '@barksim/sim-core/internal';
+import { nodeStatuses, shownState } from '@barksim/sim-core/internal';
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
 import { findMainCall } from '../model/find-calls.ts';
@@ -65,7 +65,7 @@ export class EventView {
       ...scope('Console', addConsole(this.#variables, activity, event, header.node)),
       ...scope('Calls', addCalls(this.#variables, activity, event)),
       ...scope('Changed', listChanges === undefined ? 0 : this.#variables.add(listChanges)),
-      ...scope('State', this.#addState(event, header.node)),
+      ...scope('State', header.node === undefined ? 0 : this.#describeNodes(event, header.node)[0]!.variablesReference),
       ...scope('Message', this.#variables.addValue(header.data)),
       ...scope('Why', event === 0 ? 0 : this.#variables.add(() => this.#explain(event)), true),
     ];
@@ -73,28 +73,19 @@ export class EventView {
 
   /** Adds each node's status and state after `event` to the variable tree, and returns their reference. */
   addNodes(event: number): number {
-    return this.#variables.add(() => {
-      const world = this.#cursor.timeline.worldAt(event);
-      const nodes = nodeStatuses(world).map(({ node, status }) =>
-        variable(node, status, this.#addStateIn(world, node)),
-      );
-      world.dispose();
-      return nodes;
-    });
+    return this.#variables.add(() => this.#describeNodes(event));
   }
 
-  /** Adds one node's state after `event` to the variable tree, and returns its reference. */
-  #addState(event: number, name: string | undefined): number {
-    if (name === undefined) return 0;
+  /** Returns a variable for each node, or only for the one called `name`. Its children are the node's state. */
+  #describeNodes(event: number, name?: string): DebugProtocol.Variable[] {
     const world = this.#cursor.timeline.worldAt(event);
-    const reference = this.#addStateIn(world, name);
+    const nodes = nodeStatuses(world).flatMap(({ node, status }, id) => {
+      if (node !== (name ?? node)) return [];
+      const state = world.results.secrets.mask(shownState(world.nodes[id]!));
+      return variable(node, status, this.#variables.addValue(state, { node, path: [] }));
+    });
     world.dispose();
-    return reference;
-  }
-
-  #addStateIn({ nodes, results: { secrets } }: World, name: string): number {
-    const state = secrets.mask(shownState(nodes.find((node) => node.name === name)!));
-    return this.#variables.addValue(state, { node: name, path: [] });
+    return nodes;
   }
 
   #explain(event: number): DebugProtocol.Variable[] {

@@ -53,7 +53,7 @@ export class LineView {
   }
 
   async describeScopes({ id }: LineFrame): Promise<DebugProtocol.Scope[]> {
-    const scopes = await this.#lines.scopes(id);
+    const scopes = await this.#lines.request('scopes', id);
     return scopes.map(({ name, reference }) => ({ name, variablesReference: this.#add(reference), expensive: false }));
   }
 
@@ -61,7 +61,7 @@ export class LineView {
   #add(parent: number): number {
     if (parent === 0) return 0;
     return this.#variables.add(async () => {
-      const children = await this.#lines.variables(parent);
+      const children = await this.#lines.request('variables', parent);
       return children.map(({ name, text, type, reference }) => ({
         ...variable(name, text, this.#add(reference)),
         type,
@@ -70,7 +70,7 @@ export class LineView {
   }
 
   async evaluate(expression: string, { id }: LineFrame) {
-    const { text, type, reference, note } = await this.#lines.evaluate(expression, id);
+    const { text, type, reference, note } = await this.#lines.request('evaluate', expression, id);
     return { body: { result: text, type, variablesReference: this.#add(reference) }, note };
   }
 

@@ -5,9 +5,12 @@
  * This file also runs in browsers, so it must not import Node.js modules.
  */
 import {
+  failureOf,
+  runSeed,
   SECOND,
   titleOf,
   usualEndMicros,
+  type Failure,
   type Micros,
   type Plan,
   type ReportedViolation,
@@ -78,4 +81,10 @@ function findTurningPoint(timeline: Timeline, branch: Timeline, firstDifference:
   const importance = Math.max(...added.map((event) => event.importance));
   const turningPoint = added.find((event) => event.importance === importance);
   return turningPoint && inWords(turningPoint);
+}
+
+/** Reruns a timeline and returns its failure, which can be saved. Returns undefined if the run has no violation. */
+export function failureIn({ scenario, seed, plan, bug, untilMicros }: Timeline): Failure | undefined {
+  const options = { plan, untilMicros, ...(bug !== undefined && { bug }) };
+  return failureOf(scenario, runSeed(scenario, seed, options));
 }

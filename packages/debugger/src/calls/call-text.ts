@@ -90,7 +90,8 @@ export function describeCall(call: RunCall, activity: RunActivity, { palette, wi
   const isRemote = call.isLocal !== true && call.isPushed !== true;
   const showLine = (each: SourcePlace, room: number): string => {
     const name = describePlace(each);
-    return `${name}  ${palette.faint(shortened(readLine(each), Math.max(MIN_TITLE_WIDTH, room - name.length - 2)))}`;
+    const text = printable(maskText(readSource(each.file)[each.line - 1]?.trim() ?? ''));
+    return `${name}  ${palette.faint(shortened(text, Math.max(MIN_TITLE_WIDTH, room - name.length - 2)))}`;
   };
   const facts = [
     ['start', at(start)],
@@ -124,12 +125,7 @@ export function describeCall(call: RunCall, activity: RunActivity, { palette, wi
   ];
 }
 
-/** Reads a source line. Returns '' if the file can't be read, for example if it only exists on a simulated disk. */
-function readLine({ file, line }: SourcePlace): string {
-  try {
-    const text = fs.readFileSync(file, 'utf8').split('\n')[line - 1] ?? '';
-    return printable(maskText(text.trim()));
-  } catch {
-    return '';
-  }
+/** Reads a source file's lines. Returns none if it doesn't exist, for example if it's only on a simulated disk. */
+export function readSource(file: string): string[] {
+  return fs.existsSync(file) ? fs.readFileSync(file, 'utf8').split(/\r?\n/) : [];
 }

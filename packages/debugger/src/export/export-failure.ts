@@ -1,6 +1,5 @@
 /** Exports a failing run for other tools, and for issues and READMEs. */
 import type { Failure, Scenario } from '@barksim/sim-core';
-import { followOperations } from '../model/run-operations.ts';
 import { modelForStory } from '../story/origin-budget.ts';
 import { buildStory } from '../story/build-story.ts';
 import type { ExportedRun } from './exported-run.ts';
@@ -38,7 +37,5 @@ export function exportFailure(scenario: Scenario, failure: Failure, { format, is
   const { narration, chosenEvents } = buildStory(model, { ...failure, maxEvents });
   const allEvents = narration.describeEvents();
   const events = isComplete === true ? allEvents : chosenEvents();
-  const operations = followOperations(model);
-  for (const event of narration.events) operations.add(event);
-  return FORMATS[format]({ failure, events, allEvents, operations: operations.finish() });
+  return FORMATS[format]({ failure, events, allEvents, operations: [...narration.operations.values()] });
 }

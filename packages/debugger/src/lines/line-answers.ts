@@ -2,7 +2,7 @@
 import type { Focus } from '@barksim/sim-core';
 import { maskAt } from '../rendering/paths.ts';
 import type { Arrival, Position } from './line-protocol.ts';
-import { INTERPOLATION, LineBreakpoints } from './line-breakpoints.ts';
+import { INTERPOLATION, LineBreakpoints, type LoggedRun } from './line-breakpoints.ts';
 import {
   LineError,
   type BreakpointRequest,
@@ -19,7 +19,6 @@ import {
 } from './line-types.ts';
 import { EvaluationError, type Pause } from './pause.ts';
 import type { StopLog } from './stop-log.ts';
-import type { StopTracker } from './stop-tracker.ts';
 import { detailsOf, hasParts, partsOf, textOf, typeOf, type MaskText } from './values.ts';
 import { lastNameIn, learnSecretsOfFrame, maskFor } from './variable-masks.ts';
 
@@ -46,14 +45,6 @@ interface Outcome {
   readonly breakpoints: number[];
   readonly logs: LogMessage[];
   note?: string;
-}
-
-export interface LoggedRun {
-  readonly stopLog: StopLog;
-  readonly tracker: StopTracker;
-  readonly nodes: readonly string[];
-  /** Whether replays are isolated from each other. State machines aren't: they share modules and checkpoints. */
-  readonly isIsolated: boolean;
 }
 
 const NOTHING = { breakpoints: [], logs: [] } as const;
@@ -85,13 +76,15 @@ export class LineAnswers {
   constructor(run: LoggedRun) {
     this.#run = run;
     this.#stopLog = run.stopLog;
-    this.#breakpoints = new LineBreakpoints(run.stopLog, run.tracker.statements, run.nodes);
+    this.#breakpoints = new LineBreakpoints(run);
   }
 
+  /** Returns the absolute paths of the files that can be stepped through. */
   *files(): Answer<string[]> {
     return [...this.#run.tracker.statements.keys()];
   }
 
+  /** Whether a breakpoint on this line would ever stop the run. */
   *reaches(file: string, line: number): Answer<boolean> {
     return this.#breakpoints.check(file, { line: this.#breakpoints.bind(file, line) }).hits > 0;
   }
@@ -206,6 +199,7 @@ export class LineAnswers {
     return this.#stopLog.stack(stop);
   }
 
+  /** Returns a frame's scopes, innermost first. */
   *scopes(frame: FrameId): Answer<LineScope[]> {
     const pause: Pause = yield frame.stop;
     return [...pause.scopes(frame.depth).keys()].map((name) => ({
@@ -214,6 +208,7 @@ export class LineAnswers {
     }));
   }
 
+  /** Returns a scope's variables or a value's children, without invoking getters. */
   *variables(id: number): Answer<LineVariable[]> {
     const reference = this.#references[id - 1];
     if (reference === undefined) throw new LineError(`unknown reference ${id}`);
@@ -231,6 +226,7 @@ export class LineAnswers {
     }));
   }
 
+  /** Evaluates an expression. Fails with LineError if it throws or might have side effects that can't be undone. */
   *evaluate(expression: string, frame: FrameId): Answer<Evaluation> {
     const pause: Pause = yield frame.stop;
     const value = this.#evaluate(pause, frame, expression);

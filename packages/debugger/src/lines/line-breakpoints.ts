@@ -12,19 +12,23 @@ import type { StopTracker } from './stop-tracker.ts';
 /** Matches an `{expression}` placeholder in a logpoint message. */
 export const INTERPOLATION = /\{((?:[^{}]|\{[^{}]*\})+)\}/g;
 
+export interface LoggedRun {
+  readonly stopLog: StopLog;
+  readonly tracker: StopTracker;
+  readonly nodes: readonly string[];
+  /** Whether replays are isolated from each other. State machines aren't: they share modules and checkpoints. */
+  readonly isIsolated: boolean;
+}
+
 export class LineBreakpoints {
-  readonly #stopLog: StopLog;
-  readonly #statements: StopTracker['statements'];
-  readonly #nodes: readonly string[];
+  readonly #run: LoggedRun;
   readonly #byFile = new Map<string, readonly LineBreakpoint[]>();
   /** The breakpoints that can be hit, keyed by line number. */
   #byLine = new Map<number, LineBreakpoint[]>();
   #count = 0;
 
-  constructor(stopLog: StopLog, statements: StopTracker['statements'], nodes: readonly string[]) {
-    this.#stopLog = stopLog;
-    this.#statements = statements;
-    this.#nodes = nodes;
+  constructor(run: LoggedRun) {
+    this.#run = run;
   }
 
   /** Replaces a file's breakpoints. Unchanged breakpoints keep their ids. */
@@ -45,9 +49,9 @@ export class LineBreakpoints {
 
   /** Returns the breakpoints that apply to an executed statement, without evaluating their conditions. */
   at(stop: number): LineBreakpoint[] | undefined {
-    const candidates = this.#byLine.get(this.#stopLog.lines.at(stop));
+    const candidates = this.#byLine.get(this.#run.stopLog.lines.at(stop));
     if (candidates === undefined) return undefined;
-    const { file, node } = this.#stopLog.functionOf(stop);
+    const { file, node } = this.#run.stopLog.functionOf(stop);
     return candidates.filter((each) => each.file === file && isOnNode(each, node));
   }
 
@@ -58,7 +62,7 @@ export class LineBreakpoints {
 
   /** Returns the first line of the statement that contains `line`, or else of the next statement. */
   #findLine(file: string, line: number): number | undefined {
-    const statements = [...(this.#statements.get(file) ?? [])].sort(([one], [other]) => one - other);
+    const statements = [...(this.#run.tracker.statements.get(file) ?? [])].sort(([one], [other]) => one - other);
     const [next] = statements.find(([first]) => first >= line) ?? [];
     const around = statements.findLast(([first, last]) => first < line && line <= last);
     return around !== undefined && (next ?? Infinity) > around[1] ? around[0] : next;
@@ -69,7 +73,7 @@ export class LineBreakpoints {
     const { line, nodes = [] } = request;
     const problem = this.#checkFile(file, line) ?? this.#checkNodes(nodes) ?? checkExpressions(request);
     if (problem !== undefined) return { hits: 0, problem };
-    const stopLog = this.#stopLog;
+    const { stopLog } = this.#run;
     const reached = new Set<string | undefined>();
     let hits = 0;
     for (let stop = 0; stop < stopLog.length; stop += 1) {
@@ -84,16 +88,17 @@ export class LineBreakpoints {
   }
 
   #checkFile(file: string, line: number): string | undefined {
-    if (this.#statements.has(file))
+    if (this.#run.tracker.statements.has(file))
       return this.#findLine(file, line) === undefined ? `there is no statement at or after line ${line}` : undefined;
     if (/[\\/]node_modules[\\/]/.test(file)) return 'the debugger does not stop in installed packages';
     return 'no node runs this file. For compiled code, enable source maps and set the breakpoint in the source';
   }
 
-  #checkNodes(nodes: readonly string[]): string | undefined {
-    const unknown = nodes.find((node) => !this.#nodes.includes(node));
+  #checkNodes(names: readonly string[]): string | undefined {
+    const { nodes } = this.#run;
+    const unknown = names.find((node) => !nodes.includes(node));
     if (unknown === undefined) return undefined;
-    return `unknown node '${unknown}'${didYouMean(unknown, this.#nodes) || `: expected ${this.#nodes.join(', ')}`}`;
+    return `unknown node '${unknown}'${didYouMean(unknown, nodes) || `: expected ${nodes.join(', ')}`}`;
   }
 }
 

@@ -21,13 +21,9 @@ import {
   LineError,
   type BreakpointRequest,
   type Direction,
-  type Evaluation,
-  type FrameId,
   type LineBreakpoint,
   type LineFrame,
   type LineProgress,
-  type LineScope,
-  type LineVariable,
   type MoveResult,
   type StepKind,
 } from './line-types.ts';
@@ -95,20 +91,10 @@ export class LineDebugger {
     return [...this.#breakpoints.values()].flat().sort((one, other) => one.id - other.id);
   }
 
-  /** Returns the absolute paths of the files that can be stepped through. */
-  files(): Promise<string[]> {
-    return this.#request('files');
-  }
-
-  /** Whether a breakpoint on this line would ever stop the run. */
-  reaches(file: string, line: number): Promise<boolean> {
-    return this.#request('reaches', file, line);
-  }
-
   /** Replaces the breakpoints in the file at the absolute `path`. Returns one breakpoint per request. */
   async setBreakpoints(path: string, requests: readonly BreakpointRequest[]): Promise<LineBreakpoint[]> {
     const file = realPathOf(path);
-    const breakpoints = await this.#request('setBreakpoints', file, requests);
+    const breakpoints = await this.request('setBreakpoints', file, requests);
     this.#breakpoints.set(file, breakpoints);
     return breakpoints;
   }
@@ -117,7 +103,7 @@ export class LineDebugger {
   step(kind: StepKind, direction: Direction): Promise<MoveResult> {
     return this.#move(async () => {
       await this.#enterFocus();
-      return this.#request('step', this.#position, kind, direction);
+      return this.request('step', this.#position, kind, direction);
     });
   }
 
@@ -129,7 +115,7 @@ export class LineDebugger {
     return this.#move(async () => {
       await this.#enterFocus();
       const limit = limitEvent ?? this.#defaultLimit(direction);
-      const arrival = await this.#request('resume', this.#position, direction, limit);
+      const arrival = await this.request('resume', this.#position, direction, limit);
       if (arrival.reason === 'limit') this.#cursor.moveTo(limit);
       return arrival;
     });
@@ -138,7 +124,7 @@ export class LineDebugger {
   /** Moves to an event's first or last line. If it runs no user code, stops at the event itself with reason `limit`. */
   goToEvent(event: number, end: 'first' | 'last'): Promise<MoveResult> {
     return this.#move(async () => {
-      const arrival = await this.#request('goToEvent', event, end);
+      const arrival = await this.request('goToEvent', event, end);
       if (arrival.reason === 'limit') this.#cursor.moveTo(event);
       return arrival;
     });
@@ -146,7 +132,7 @@ export class LineDebugger {
 
   /** Moves to an executed statement, identified by its `LineStop.index`. */
   goToStop(index: number): Promise<MoveResult> {
-    return this.#move(() => this.#request('goToStop', index));
+    return this.#move(() => this.request('goToStop', index));
   }
 
   /** Moves to the line that the failure report points to. If it only names an event, moves to its handler's start. */
@@ -161,22 +147,7 @@ export class LineDebugger {
   async stack(): Promise<LineFrame[]> {
     if (this.#cursor.focus !== undefined) await this.goToFocus();
     const { stop } = this.#cursor;
-    return stop === undefined ? [] : this.#request('stack', stop.index);
-  }
-
-  /** Returns a frame's scopes, innermost first. Defaults to the top frame. */
-  async scopes(frame?: FrameId): Promise<LineScope[]> {
-    return this.#request('scopes', frame ?? this.#topFrame);
-  }
-
-  /** Returns a scope's variables or a value's children, without invoking getters. */
-  variables(reference: number): Promise<LineVariable[]> {
-    return this.#request('variables', reference);
-  }
-
-  /** Evaluates an expression. Rejects with LineError if it throws or might have side effects that can't be undone. */
-  async evaluate(expression: string, frame?: FrameId): Promise<Evaluation> {
-    return this.#request('evaluate', expression, frame ?? this.#topFrame);
+    return stop === undefined ? [] : this.request('stack', stop.index);
   }
 
   /** Immediately rejects all pending requests. */
@@ -203,17 +174,11 @@ export class LineDebugger {
     return { event: this.#cursor.position, stop: this.#cursor.stop?.index };
   }
 
-  get #topFrame(): FrameId {
-    const { stop, position } = this.#cursor;
-    if (stop === undefined) throw new LineError(`you are at event ${position}, not at a line: step into it first`);
-    return { stop: stop.index, depth: 0 };
-  }
-
   async #enterFocus(): Promise<void> {
     const { focus } = this.#cursor;
     if (focus === undefined) return;
     const place = focus.place && { ...focus.place, file: realPathOf(focus.place.file) };
-    const { stop } = await this.#request('goToFocus', { ...focus, ...(place && { place }) });
+    const { stop } = await this.request('goToFocus', { ...focus, ...(place && { place }) });
     // The user might have moved to another event in the meantime.
     if (this.#cursor.focus !== focus) return;
     if (stop === undefined) this.#cursor.moveTo(focus.eventIndex);
@@ -243,7 +208,8 @@ export class LineDebugger {
     return moved;
   }
 
-  async #request<Name extends keyof LineAnswers>(
+  /** Asks the thread a question. To move or to set breakpoints, use the methods above, which track the result. */
+  async request<Name extends keyof LineAnswers>(
     name: Name,
     ...operands: Parameters<LineAnswers[Name]>
   ): Promise<ReturnType<LineAnswers[Name]> extends Answer<infer Result> ? Result : never> {

@@ -89,7 +89,7 @@ export interface LineFrame extends LineStop {
 export interface LineScope {
   /** `Local` contains `this`, the parameters, and the function's local and block variables. */
   readonly name: 'Local' | 'Closure' | 'Module';
-  /** Pass this to `LineDebugger.variables` to list the scope's variables. */
+  /** Pass this to `LineAnswers.variables` to list the scope's variables. */
   readonly reference: number;
 }
 
@@ -98,7 +98,7 @@ export interface LineValue {
   readonly text: string;
   /** The type name, such as `number` or `Map`. */
   readonly type: string;
-  /** Pass this to `LineDebugger.variables` at any later time to list the children. 0 if there are none. */
+  /** Pass this to `LineAnswers.variables` at any later time to list the children. 0 if there are none. */
   readonly reference: number;
 }
 

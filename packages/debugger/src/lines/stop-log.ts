@@ -5,6 +5,7 @@
  * A *stretch* is a part of a function call that runs without an `await`. An index of -1 means "no stop".
  */
 import type { Micros } from '@barksim/sim-core';
+import { countLeading } from '@barksim/checkers/internal';
 import type { LineStop } from '../cursor/debug-cursor.ts';
 import type { Direction, LineFrame, StepKind } from './line-types.ts';
 
@@ -84,14 +85,7 @@ export class StopLog {
   }
 
   eventOf(stop: number): number {
-    let low = 0;
-    let high = this.firstStops.length - 1;
-    while (low < high) {
-      const middle = (low + high + 1) >> 1;
-      if (this.firstStops.at(middle) <= stop) low = middle;
-      else high = middle - 1;
-    }
-    return low;
+    return countLeading(this.firstStops.length, (event) => this.firstStops.at(event) <= stop) - 1;
   }
 
   functionOf(stop: number): LoggedFunction {

@@ -1,13 +1,8 @@
 /** Describes a request's arrival and completion, for protocols whose responses have a status code. */
-import type { Sentence } from '@barksim/sim-core';
 import type { RunCall } from './run-activity.ts';
+import type { NodeSentence } from './run-event.ts';
 
-export interface CallSentence extends Sentence {
-  readonly eventIndex: number;
-  readonly node: string;
-  /** The call's id. */
-  readonly call: string;
-}
+export type CallSentence = Pick<NodeSentence, 'eventIndex' | 'node' | 'text' | 'importance' | 'call'>;
 
 /** Names a call's receiver, such as `api` or `api (worker 2)`. */
 export function describeTarget({ target, worker }: RunCall): string {

@@ -8,20 +8,16 @@ export interface SentMessage {
   /** The event whose handler sent it. Earlier than `line.i` if the message had to wait for a sync. */
   readonly senderIndex: number;
   /** The indexes of the events that delivered the message. A duplicated message has several. */
-  readonly arrivals: readonly number[];
+  readonly arrivals: number[];
   /** The `drop` trace line, if the message was lost. */
-  readonly drop?: TraceLine;
+  drop?: TraceLine;
   /** Whether a fault has held the message back. It may have arrived since. */
-  readonly isHeld?: boolean;
+  isHeld?: boolean;
 }
 
 interface Sent extends SentMessage {
   /** The message's position in send order. */
   readonly order: number;
-
-  readonly arrivals: number[];
-  drop?: TraceLine;
-  isHeld?: boolean;
   /** Number of sends minus number of arrivals. */
   arrivalsDue: number;
 }

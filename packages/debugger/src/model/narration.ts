@@ -1,16 +1,17 @@
 /** Describes a range of events in words (see `Narrator`). This is slow, because it records every state. */
-import type { StoryLineParts, TraceLine } from '@barksim/sim-core';
+import { formatMicros, type OperationId, type StoryLineParts, type TraceLine } from '@barksim/sim-core';
 import { describeCall, type CallSentence } from './call-sentences.ts';
 import { toRunEvent, withLosses } from './describe-event.ts';
 import { MessageFates } from './message-fates.ts';
-import { kindOfText, PlainNarrator, type PlainSentence } from './plain-narrator.ts';
+import { kindOfText, narrateLine, type PlainSentence } from './plain-narrator.ts';
 import type { Ending, NodeChange, ReplayedEvent, ReplayedRun } from './replayed-events.ts';
 import { groupByEvent, predicateOf, type NodeSentence, type PlacedSentence, type TracedEvent } from './run-event.ts';
 import type { RunModel } from './run-model.ts';
 import type { RunNodes } from './run-nodes.ts';
 import { differencesOf, ownState, StateFields } from './state-fields.ts';
 import { StateTexts, type Handling } from './state-texts.ts';
-import { factOf, operationsNamedBy } from './trace-facts.ts';
+import { factOf } from './trace-facts.ts';
+import { followOperations, type RunOperation } from './run-operations.ts';
 
 export class Narration {
   readonly events: readonly ReplayedEvent[];
@@ -20,10 +21,10 @@ export class Narration {
   /** The client nodes, which are those that record operations in the run's history. */
   readonly clients: ReadonlySet<string | undefined>;
   readonly fates = new MessageFates();
+  /** The client operations that start in these events. */
+  readonly operations: ReadonlyMap<OperationId, RunOperation>;
   readonly #byEvent: ReadonlyMap<number, readonly NodeSentence[]>;
   readonly #nodes: RunNodes;
-  /** Each node's protocol-independent narrator, which describes its `note()` calls and client operations. */
-  readonly #plain: ReadonlyMap<string, PlainNarrator>;
   readonly #calls: ReadonlyMap<number, readonly CallSentence[]>;
   /** The latest state of each node. */
   readonly #states: Map<string, unknown>;
@@ -52,10 +53,9 @@ export class Narration {
       const isProcess = piece !== undefined && name !== tester && ownState(state) !== state;
       if (isProcess && replica === undefined) this.#exposed.set(name, ownState(state) as object);
     }
-    const named = operationsNamedBy(model.violation);
-    this.#plain = new Map(
-      nodes.names.map((name) => [name, new PlainNarrator(nodes.narratorOf(name), nodes.names, named)]),
-    );
+    const operations = followOperations(model);
+    for (const event of events) operations.add(event);
+    this.operations = operations.byId;
     this.#nodes = nodes;
     this.#calls = groupByEvent(model.activity.calls.flatMap(describeCall));
     for (const event of events) this.fates.add(event);
@@ -107,6 +107,8 @@ export class Narration {
       // Hide a Linux program's raw log lines if its narrator already parses them into protocol state.
       const hidesLog = nodes.printsState(node);
       const lines = hidesLog ? event.lines.filter((line) => factOf(line, 'placed-note') === undefined) : event.lines;
+      // Several nodes can boot in one event.
+      const own = lines.filter((line) => (line.node ?? node) === node);
       const sentences: PlainSentence[] = [
         ...(nodes.narratorOf(node).event?.(narrated) ?? []).map((sentence) => ({
           ...sentence,
@@ -114,7 +116,7 @@ export class Narration {
           isNarrated: !change.hasBooted,
         })),
         ...(this.#calls.get(eventIndex) ?? []).filter((sentence) => sentence.node === node),
-        ...this.#plain.get(node)!.event({ ...narrated, lines }),
+        ...own.flatMap((line) => narrateLine(node, line, this.operations)),
       ].map((sentence) => mask(sentence));
       sentences.push(...this.#narrateExposed(event, change));
       if (sentences.length === 0 && this.#isUnnarrated(node)) {
@@ -219,8 +221,14 @@ export class Narration {
     const narrated = this.#nodes.narratorOf(name).node?.(state, this.#nodes.names);
     const listsFields = this.#isUnnarrated(name) || ownState(state) !== state;
     return this.ending.mask(
-      narrated ??
-        (listsFields ? this.texts.describeState(name, state, wanted, isChecked) : this.#plain.get(name)!.node()),
+      narrated ?? (listsFields ? this.texts.describeState(name, state, wanted, isChecked) : this.#describeWait(name)),
     );
+  }
+
+  #describeWait(node: string): string {
+    const oldest = [...this.operations.values()].find(({ client, end }) => client === node && end === undefined);
+    return oldest
+      ? `has been waiting for ${oldest.call} since ${formatMicros(this.eventAt(oldest.start)!.atMicros)}`
+      : '';
   }
 }

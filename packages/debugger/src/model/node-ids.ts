@@ -13,11 +13,6 @@ interface Evidence {
   readonly numbers: Set<number>;
   /** Whether the number always matched the id of a certain participant, such as the sender of each `vote` message. */
   readonly matches: Map<string, boolean>;
-  /**
-   * The sender-receiver pairs for which the receiver stored the sender's id in this field. Becomes undefined once the
-   * field is set to a number that isn't the sender's id.
-   */
-  links: Set<string> | undefined;
 }
 
 /** The details of an event that help decide whether a number it writes is a node id. */
@@ -27,7 +22,6 @@ interface Context {
   readonly type: string | undefined;
   /** The message's field values, except for fields that are named like a node id, such as `leader`. */
   readonly carried: readonly unknown[];
-  readonly message: unknown;
   /** The value being overwritten. */
   readonly before?: unknown;
 }
@@ -35,12 +29,7 @@ interface Context {
 const MAX_DEPTH = 6;
 const NO_NODE = -1;
 /**
- * A field with any name counts as a node id if it is always set to the id of the current message's sender. There must
- * be at least `senders` different senders, and the chance of a coincidence must be at most 1 in `odds`.
- */
-const BEYOND_CHANCE = { senders: 3, odds: 500 };
-/**
- * A scalar field normally counts as a node id only if it has one of these names. Values alone can mislead: in a short
+ * A scalar field counts as a node id only if it has one of these names. Values alone can mislead: in a short
  * run, a Raft term often happens to equal the leader's id.
  */
 const NODE_WORD =
@@ -88,7 +77,7 @@ export class NodeIds {
       .filter(({ kind }) => kind === 'send')
       .map(({ to }) => to);
     const carried = partsOf(data).flatMap(([name, value]) => (NODE_WORD.test(String(name)) ? [] : value));
-    const context = { type, carried, message: data, roles: { sender: [from], handler: [node], receiver: receivers } };
+    const context = { type, carried, roles: { sender: [from], handler: [node], receiver: receivers } };
     for (const { path, before, after } of differences.filter((difference) => difference.after !== undefined)) {
       for (const [at, key] of path.entries()) this.#addNumber(`${slotOf(path.slice(0, at))}{}`, key, context);
       this.#addValue(path, after, { ...context, before });
@@ -120,19 +109,13 @@ export class NodeIds {
 
   #addNumber(slot: string, value: unknown, context: Context | undefined): void {
     if (typeof value !== 'number' || value === NO_NODE || this.#refuted.has(slot)) return;
-    if (!this.#evidence.has(slot))
-      this.#evidence.set(slot, { numbers: new Set(), matches: new Map(), links: new Set() });
-    const evidence = this.#evidence.get(slot)!;
-    const { numbers, matches } = evidence;
+    if (!this.#evidence.has(slot)) this.#evidence.set(slot, { numbers: new Set(), matches: new Map() });
+    const { numbers, matches } = this.#evidence.get(slot)!;
     const name = this.#names[value];
     numbers.add(value);
     if (name === undefined) this.#refuted.add(slot);
-    const isKept = context?.before instanceof Set && context.before.has(value);
-    const isSender = context?.roles['sender']![0] === name;
-    if (!isKept && !isSender) evidence.links = undefined;
-    if (context === undefined) return;
-    if (evidence.links && !isKept && !contains(context.message, value))
-      evidence.links.add(`${name} ${context.roles['handler']![0]}`);
+    // A Set's earlier members have nothing to do with this event.
+    if (context === undefined || (context.before instanceof Set && context.before.has(value))) return;
     for (const [role, nodes] of Object.entries(context.roles)) {
       const key = `${role} ${context.type}`;
       // If the number could have been copied from the message, matching the sender might be a coincidence.
@@ -145,7 +128,6 @@ export class NodeIds {
   #holdsIds(slot: string): boolean {
     const evidence = this.#evidence.get(slot);
     if (evidence === undefined || this.#refuted.has(slot)) return false;
-    if (isAlwaysSender(slot, evidence)) return true;
     const hasRole = [...evidence.matches.values()].includes(true);
     const areKeys = slot.endsWith('{}');
     if (!areKeys && !slot.endsWith('[]')) return hasRole && NODE_WORD.test(slot);
@@ -154,26 +136,11 @@ export class NodeIds {
     const numbers = [...evidence.numbers];
     // Indexes and terms start at 0 or 1 and count up.
     const countsUp = numbers.every((id, at) => (at === 0 ? id <= 1 : id > numbers[at - 1]!));
-    if (hasRole) return !countsUp || NODES_WORD.test(slot);
+    // A list that keeps gaining the senders of messages is collecting a quorum.
+    if (hasRole) return !countsUp || NODES_WORD.test(slot) || (!areKeys && numbers.length > 1);
     // Accept a table keyed by a later group, such as clients, whose ids come after the servers' ids.
     return areKeys && this.#groups.some((ids) => ids[0]! > 2 && numbers.every((id) => ids.includes(id)));
   }
-}
-
-function isAlwaysSender(slot: string, { numbers, links }: Evidence): boolean {
-  if (links === undefined || links.size === 0) return false;
-  if (NODES_WORD.test(slot)) return true;
-  // A list that only ever gains distinct senders is collecting a quorum.
-  if (slot.endsWith('[]') && numbers.size > 1 && links.size > 1) return true;
-  // A counter can match the sender ids by coincidence if the senders take turns.
-  const isCounter = [...numbers].every((id, at, all) => at === 0 || Math.abs(id - all[at - 1]!) === 1);
-  return !isCounter && numbers.size >= BEYOND_CHANCE.senders && numbers.size ** links.size >= BEYOND_CHANCE.odds;
-}
-
-function contains(value: unknown, number: number, depth = 0): boolean {
-  return (
-    value === number || (depth < MAX_DEPTH && partsOf(value).some(([, part]) => contains(part, number, depth + 1)))
-  );
 }
 
 /** Returns the last field name in a path, followed by `[]` for each index after it. */

@@ -1,17 +1,8 @@
-/** Describes what a node does without knowing its protocol: its log output, client operations and retries. */
-import {
-  formatMicros,
-  type Micros,
-  type NarratedEvent,
-  type Narrator,
-  type OperationId,
-  type Sentence,
-  type StoryLineParts,
-  type TraceLine,
-} from '@barksim/sim-core';
+/** Describes what a node does without knowing its protocol: its log output and client operations. */
+import type { OperationId, Sentence, StoryLineParts, TraceLine } from '@barksim/sim-core';
 import { callFaultInWords } from './describe-event.ts';
-import { describeOperand, describeOperation } from '../rendering/short-texts.ts';
 import { factOf, firstLineOf, type OperationStep } from './trace-facts.ts';
+import type { RunOperation } from './run-operations.ts';
 
 export interface PlainSentence extends Sentence, Pick<StoryLineParts, 'abbreviations'> {
   /** A category that similar sentences share, such as `handle vote`. Calls and faults don't have one. */
@@ -23,93 +14,28 @@ export interface PlainSentence extends Sentence, Pick<StoryLineParts, 'abbreviat
   readonly isNote?: boolean;
   /** Whether the sentence just lists a handler's state changes and sent messages. */
   readonly isPlain?: boolean;
-  /** The id of the client operation whose start this sentence reports. */
-  readonly startOf?: OperationId;
+  /** Whether the sentence reports the start of a client operation. */
+  readonly isStart?: boolean;
 }
 
-export class PlainNarrator implements Narrator {
-  readonly #describe: (operation: any) => string;
-  readonly #describeResult: (result: any) => string;
-  /** The operations in progress, oldest first. */
-  readonly #open = new Map<OperationId, OpenOperation>();
-  /** The messages sent since the newest operation started, as JSON. Used to detect retries. */
-  readonly #requests = new Set<string>();
-  readonly #named: ReadonlySet<OperationId>;
-
-  /** `named` has the operations that the violation's text refers to. They get the same name here. */
-  constructor({ operation, result }: Narrator, nodeNames: readonly string[], named: ReadonlySet<OperationId>) {
-    this.#named = named;
-    this.#describe = (given) => operation?.(given, nodeNames) ?? describeOperation(given);
-    this.#describeResult = (given) => result?.(given) ?? describeOperand(given);
-  }
-
-  event(event: NarratedEvent): PlainSentence[] {
-    const { lines, node, header } = event;
-    const sentences: PlainSentence[] = [];
-    // Several nodes can boot in one event.
-    for (const line of lines.filter((each) => (each.node ?? node) === node)) {
-      const { kind, type, data } = line;
-      if (kind === 'note' && type !== 'detail') sentences.push(describeNote(node, line));
-      if (kind === 'return') sentences.push(...this.#end(node, type as string, data as OperationStep));
-      if (kind === 'invoke') sentences.push(this.#start(node, data as OperationStep, header.atMicros));
-    }
-    const [oldest] = this.#open.values();
-    // With several operations in progress, we can't tell which one is being retried.
-    if (this.#hasRepeated(lines) && header.kind === 'timer' && this.#open.size === 1) {
-      const name = this.#describe(oldest!.operation);
-      sentences.push({ text: `${node} repeats ${name}`, kind: kindOfText('repeat', name, 1), importance: 2 });
-    }
-    return sentences;
-  }
-
-  #start(node: string, { id, operation }: OperationStep, atMicros: Micros): PlainSentence {
-    this.#open.set(id, { operation, startedAtMicros: atMicros });
-    this.#requests.clear();
-    const name = this.#describe(operation);
-    return {
-      text: `${node} starts ${this.#withId(id, name)}`,
-      kind: kindOfText('start', name, 1),
-      importance: 2,
-      startOf: id,
-    };
-  }
-
-  /** Describes a completed operation in the same format as the checkers: `c1: get key "x" -> 3`. */
-  #end(node: string, type: string, { id, result }: OperationStep): PlainSentence[] {
-    if (!this.#open.has(id)) return [];
-    const { operation } = this.#open.get(id)!;
-    this.#open.delete(id);
-    const isWrite = (operation as { readonly value?: unknown } | undefined)?.value !== undefined;
-    const isEmptyWriteResult = isWrite && (result ?? null) === null;
-    const outcome = type !== 'ok' || isEmptyWriteResult ? type : this.#describeResult(result);
-    const name = this.#describe(operation);
-    const text = `${node}: ${this.#withId(id, `${name} -> ${outcome}`)}`;
-    return [{ text, kind: kindOfText('end', name), importance: 2 }];
-  }
-
-  #withId(id: OperationId, text: string): string {
-    return this.#named.has(id) ? `op${id} (${text})` : text;
-  }
-
-  /** Whether a message was sent again during an operation. */
-  #hasRepeated(lines: readonly TraceLine[]): boolean {
-    if (this.#open.size === 0) return false;
-    const sent = lines.filter(({ kind }) => kind === 'send').map(({ data }) => JSON.stringify(data));
-    const hasRepeated = sent.some((message) => this.#requests.has(message));
-    for (const message of sent) this.#requests.add(message);
-    return hasRepeated;
-  }
-
-  node(): string {
-    const [oldest] = this.#open.values();
-    if (oldest === undefined) return '';
-    return `has been waiting for ${this.#describe(oldest.operation)} since ${formatMicros(oldest.startedAtMicros)}`;
-  }
-}
-
-interface OpenOperation {
-  readonly operation: unknown;
-  readonly startedAtMicros: Micros;
+/** Returns the sentence for a node's note, or for the start or end of one of the `operations`. */
+export function narrateLine(
+  node: string,
+  line: TraceLine,
+  operations: ReadonlyMap<OperationId, RunOperation>,
+): PlainSentence[] {
+  if (line.kind === 'note' && line.type !== 'detail') return [describeNote(node, line)];
+  const operation = ['invoke', 'return'].includes(line.kind) && operations.get((line.data as OperationStep).id);
+  if (!operation) return [];
+  const { name, call, outcome, result = outcome } = operation;
+  const withName = (text: string): string => (name === undefined ? text : `${name} (${text})`);
+  if (line.kind === 'invoke')
+    return [
+      { text: `${node} starts ${withName(call)}`, kind: kindOfText('start', call, 1), importance: 2, isStart: true },
+    ];
+  // The format matches the checkers': `c1: get key "x" -> 3`.
+  const text = `${node}: ${withName(`${call} -> ${outcome === 'ok' ? result : outcome}`)}`;
+  return [{ text, kind: kindOfText('end', call), importance: 2 }];
 }
 
 /** Categorizes free-form text by its `source` and its first few words, such as `commits entry`. */

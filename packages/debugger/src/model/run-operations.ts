@@ -8,8 +8,10 @@ type Outcome = OperationRecord['outcome'];
 
 export interface RunOperation {
   readonly client: string;
-  /** A description of the operation, such as `get key "x"`. It starts with `op7:` if the violation names it. */
+  /** A description of the operation, such as `get key "x"`. */
   readonly call: string;
+  /** What the violation calls the operation, such as `op7`. Missing if the violation isn't about it. */
+  readonly name?: string;
   /** Index of the event in which the operation started. */
   readonly start: number;
   /** Index of the event in which the operation ended. Missing if it never did. */
@@ -21,7 +23,7 @@ export interface RunOperation {
   readonly isConflicting: boolean;
 }
 
-/** Creates a collector. Call `add` with each event, then `finish` to get the operations ordered by start time. */
+/** Creates a collector. Call `add` with each event. `byId` has the operations so far, ordered by start time. */
 export function followOperations({ nodes, violation }: RunModel) {
   const named = operationsNamedBy(violation);
   const operations = new Map<OperationId, RunOperation>();
@@ -29,9 +31,9 @@ export function followOperations({ nodes, violation }: RunModel) {
 
   function begin(start: number, client: string, { id, operation }: OperationStep): void {
     const narrated = nodes.narratorOf(client).operation?.(operation, nodes.names);
-    const described = narrated ?? describeOperation(operation);
-    const call = named.has(id) ? `op${id}: ${described}` : described;
-    operations.set(id, { client, call, start, outcome: 'open', isConflicting: named.has(id) });
+    const call = narrated ?? describeOperation(operation);
+    const name = named.has(id) && { name: `op${id}` };
+    operations.set(id, { client, call, ...name, start, outcome: 'open', isConflicting: named.has(id) });
     if (operation?.value !== undefined) writes.add(id);
   }
 
@@ -56,6 +58,6 @@ export function followOperations({ nodes, violation }: RunModel) {
         if (kind === 'return') complete(index, type as Outcome, data as OperationStep);
       }
     },
-    finish: (): RunOperation[] => [...operations.values()],
+    byId: operations,
   };
 }

@@ -161,7 +161,7 @@ export function buildOverview(
     storyNodes: listStoryNodes(story ?? [], events, violation?.nodes ?? []),
     events,
     ...changes.finish(),
-    operations: operations.finish(),
+    operations: [...operations.byId.values()],
     lastSent,
     activity: model.activity,
     violation,
@@ -199,7 +199,8 @@ function traceRun(
   onWorld: (world: World) => void,
 ): void {
   let lines: TraceLine[] = [];
-  let current: TimelineEvent = { ...timeline.eventAt(0), lines };
+  const header = { i: 0, atMicros: 0, kind: 'start' };
+  let current: TimelineEvent = { index: 0, atMicros: 0, header, lines, change: undefined };
   const world = timeline.worldAt(Math.max(0, first - 1), (listened) => {
     const causes = new CauseFinder(listened);
     return (line) => {

@@ -1,7 +1,7 @@
 /** Generic descriptions of what a handler did and of a node's state, for protocols that don't provide their own. */
 import { counted, type StoryLineParts, type TraceLine } from '@barksim/sim-core';
 import type { StatePath } from '@barksim/sim-core/internal';
-import { formatPath, formatShortPath, maskAt } from '../rendering/paths.ts';
+import { formatPath, maskAt } from '../rendering/paths.ts';
 import {
   describeValue,
   findWanted,
@@ -193,7 +193,7 @@ export class StateTexts {
       !isList(after) && partsOf(after).some(([key, value]) => value === valueAt(before, [key as string]));
     const isRenewed = areSmall(before, after) && hasSeveral(path) && !keepsField();
     const isEmptied = partsOf(after).length === 0 && hasSeveral(path);
-    return isResized || isRenewed || isEmptied || isShifted(parent) ? parent : difference;
+    return isResized || isRenewed || isEmptied ? parent : difference;
   }
 
   #listChanges(change: NodeChange, followed: readonly StatePath[], max = MAX_CHANGES, options?: ValueOptions): string {
@@ -209,16 +209,12 @@ export class StateTexts {
 
   #describeChange(difference: ValueDifference, options?: ValueOptions): string {
     const { path, before, after } = difference;
-    const name = formatShortPath(path, (at) => this.#fields.ids.nameOfKey(path.slice(0, at), path[at]));
+    const name = formatPath(path, (at) => this.#fields.ids.nameOfKey(path.slice(0, at), path[at]));
     if (before === undefined) return `${name} is ${this.#describe(path, after, options)}`;
     if (after === undefined) return `${name} is gone (it was ${this.#describe(path, before, options)})`;
     if (isUnreadable(difference)) {
       const growth = Number(after) - Number(before);
       return `${name} ${growth > 0 ? 'rises' : 'falls'} by ${Math.abs(growth)}`;
-    }
-    if (isShifted(difference)) {
-      const asSets = { path, before: new Set(before as string[]), after: new Set(after as string[]) };
-      return `${name} ${this.#describeItems(asSets, options)}`;
     }
     if (isAppended(difference) || (isObject(before) && isObject(after) && !areSmall(before, after)))
       return `${name} ${this.#describeItems(difference, options)}`;
@@ -291,13 +287,6 @@ function isAppended({ before, after }: ValueDifference): boolean {
   return old.length > 0 && isSameValue(old, [...after].slice(0, old.length));
 }
 
-/** Whether a list of distinct strings gained or lost items, which shifted the remaining items. */
-function isShifted({ before, after }: ValueDifference): boolean {
-  if (!areDistinctStrings(before) || !areDistinctStrings(after)) return false;
-  const hasSameItems = isSameValue(before.toSorted(), after.toSorted());
-  return !hasSameItems && after.some((item, at) => item !== before[at] && before.includes(item));
-}
-
 /** Drops the common suffix of two arrays if it was merely shifted by an insertion or removal. */
 function withoutCommonEnd(difference: ValueDifference): ValueDifference {
   const { path, before, after } = difference;
@@ -308,10 +297,6 @@ function withoutCommonEnd(difference: ValueDifference): ValueDifference {
   const count = shorter - start;
   const hasMoved = count > 0 && isSameValue(before.slice(-count), after.slice(-count));
   return hasMoved ? { path, before: before.slice(0, -count), after: after.slice(0, -count) } : difference;
-}
-
-function areDistinctStrings(list: unknown): list is string[] {
-  return Array.isArray(list) && list.every((item) => typeof item === 'string') && new Set(list).size === list.length;
 }
 
 function areSmall(...values: readonly unknown[]): boolean {

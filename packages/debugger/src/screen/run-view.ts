@@ -13,7 +13,6 @@ import { describePosition, nodesIn, summaryOf, withoutLosses, type RunEvent } fr
 import type { Palette } from '../rendering/palette.ts';
 import { describeActivity, showFocusedLine } from '../session/commands/show-position.ts';
 import { DebugSession, type CommandAnswer } from '../session/debug-session.ts';
-import { openAtFocus } from '../session/open-at-focus.ts';
 import { storyModelOf } from '../story/origin-budget.ts';
 import { buildStory } from '../story/build-story.ts';
 import type { DebugTarget } from '../target.ts';
@@ -122,7 +121,7 @@ export class RunView {
       this.#story = { count: events.length, at: (row) => events[row]!, rowOf };
       this.#storyNodes = nodesIn(events, violation.nodes, model.nodes.names);
     }
-    this.#explanation = openAtFocus(cursor, { story: builtStory, ...target }, 'press v');
+    this.#explanation = session.moveToFocus('press v', target.story ?? builtStory);
     this.#rows = this.#story ?? this.#all;
     this.#reveal(cursor.position);
     // Find the source line in the background, so that keys work right away.

@@ -20,10 +20,9 @@ export interface ScreenOptions {
 }
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
-/** ECMA-48 and xterm escape codes, which all common terminals support. The first two switch screens. */
+/** ECMA-48 and xterm escape codes, which all common terminals support.   The first two switch screens. */
 const ENTER = '\u001B[?1049h\u001B[?25l';
 const LEAVE = '\u001B[?25h\u001B[?1049l';
-const CLEAR = '\u001B[2J';
 const CLEAR_TO_END_OF_LINE = '\u001B[K';
 
 export async function startScreen({ runs, input, output, hasColor }: ScreenOptions): Promise<void> {
@@ -36,20 +35,9 @@ export async function startScreen({ runs, input, output, hasColor }: ScreenOptio
     return view;
   };
   let [shown] = runs as [ScreenRun];
-  let drawn: readonly string[] = [];
-  const write = (lines: readonly string[]): void => {
-    const changed = lines.map((line, row) =>
-      line === drawn[row] ? '' : `\u001B[${row + 1};1H${line}${CLEAR_TO_END_OF_LINE}`,
-    );
-    output.write(changed.join(''));
-    drawn = lines;
-  };
+  const write = (lines: readonly string[]): void =>
+    void output.write(lines.map((line, row) => `\u001B[${row + 1};1H${line}${CLEAR_TO_END_OF_LINE}`).join(''));
   const draw = (): void => write(open(shown).draw({ columns: output.columns || 80, rows: output.rows || 24 }));
-  const redrawAll = (): void => {
-    drawn = [];
-    output.write(CLEAR);
-    draw();
-  };
   const switchRun = (): void => {
     shown = runs[(runs.indexOf(shown) + 1) % runs.length] as ScreenRun;
     if (!views.has(shown)) write([`Executing ${shown.description} ...`]);
@@ -87,8 +75,8 @@ export async function startScreen({ runs, input, output, hasColor }: ScreenOptio
       input.setRawMode(true);
       input.on('keypress', (_text: string | undefined, key: Key) => attempt(() => press(key)));
       input.once('end', resolve);
-      output.on('resize', () => attempt(redrawAll));
-      redrawAll();
+      output.on('resize', () => attempt(draw));
+      draw();
     });
   } finally {
     clearImmediate(nextDraw);

@@ -15,7 +15,7 @@ import { CommandError, maxWordsOf, type CommandContext } from './command.ts';
 import { COMMAND_NAMES, findCommand, parseCommand, quit } from './commands/command-table.ts';
 import { NAVIGATION } from './commands/navigation.ts';
 import { describeViolation, showFocusedLine, showPosition } from './commands/show-position.ts';
-import { openAtFocus } from './open-at-focus.ts';
+import { reportedStoryOf } from '../story/build-story.ts';
 
 export interface CommandAnswer {
   readonly lines: readonly string[];
@@ -59,7 +59,7 @@ export class DebugSession implements CommandContext {
   open(): string[] {
     const { cursor, target } = this;
     const { violation } = cursor.timeline;
-    const explanation = openAtFocus(cursor, target, 'type `violation`');
+    const explanation = this.moveToFocus('type `violation`');
     return [
       `${printable(nameTarget(target))}: ${cursor.eventCount} events.`,
       ...(violation === undefined ? ['No property was violated in this run.'] : []),
@@ -69,6 +69,24 @@ export class DebugSession implements CommandContext {
       ...explanation,
       ...showPosition(this),
     ];
+  }
+
+  /**
+   * Moves to the report's `look at` location, or to the violation if there isn't one. All front ends open there. Returns
+   * sentences that explain the position. `toViolation` tells the user how to get to the violation, as in `press v`. If
+   * the run has no violation, the debugger stays at the start.
+   */
+  moveToFocus(toViolation: string, story = this.target.story): string[] {
+    const { cursor } = this;
+    const { violation } = cursor.timeline;
+    if (violation === undefined) return [];
+    const { focus } = story ?? reportedStoryOf(cursor.model, this.target);
+    const isSameEvent = focus?.eventIndex === violation.eventIndex;
+    cursor.moveTo(violation.eventIndex);
+    if (focus === undefined || (isSameEvent && (focus.handler ?? focus.place) === undefined)) return [];
+    cursor.moveToFocus(focus);
+    const where = isSameEvent ? 'the end of this event' : `event ${violation.eventIndex}`;
+    return [`The report points at event ${focus.eventIndex}. To go to the violation at ${where}, ${toViolation}.`];
   }
 
   /**

@@ -11,10 +11,10 @@ import { focusOn } from '../model/event-focus.ts';
 import type { Narration } from '../model/narration.ts';
 import { inWords, type PlacedSentence, type TracedEvent } from '../model/run-event.ts';
 import type { RunModel } from '../model/run-model.ts';
-import { composeStory, type FailedRun } from './compose-story.ts';
-import { callOf, isUncaught, MAX_EVENTS, type Fact } from './facts/facts.ts';
-import { listFacts } from './facts/list-facts.ts';
-import { Steps } from './facts/steps.ts';
+import { composeStory } from './compose-story.ts';
+import { MAX_EVENTS, type FactsOfRun } from './facts/facts.ts';
+import { gatherFacts } from './facts/list-facts.ts';
+import type { Steps } from './facts/steps.ts';
 import { modelForStory, storyModelOf } from './origin-budget.ts';
 import { describeAssumptions } from './remarks/assumptions.ts';
 import { describeSilence } from './remarks/describe-silence.ts';
@@ -111,9 +111,11 @@ export function buildStory(model: RunModel, options: StoryOptions = {}): BuiltSt
   const { foundIn, maxEvents = countCoveredEvents(model) } = options;
   const narration = model.narrate(eventIndex - maxEvents, eventIndex, { withAccesses: timeline.hasCheckpoints });
   const { events, ending } = narration;
-  const steps = new Steps(model, narration);
-  const composed = composeStory(gatherFacts(steps, foundIn !== undefined));
-  const { lines: written, values, overlap, disk, focus } = withException(composed, violation);
+  const run = gatherFacts(model, narration);
+  const { steps, values } = run;
+  const isShrunk = foundIn !== undefined;
+  const composed = composeStory({ ...run, isShrunk, healthyCalls: findComparedCalls(run, isShrunk) });
+  const { lines: written, overlap, disk, focus } = withException(composed, violation);
   // Narrating the states may have revealed secrets that weren't known when the trace was recorded.
   const lines = written.map((line) => ({
     ...line,
@@ -126,7 +128,7 @@ export function buildStory(model: RunModel, options: StoryOptions = {}): BuiltSt
   // Omit processes that are down: a crash already has its own line, and a finished client doesn't need one.
   const involved = nodes.names.filter((name) => (steps.hasAllSteps(name) ? named.has(name) : isUp(name)));
   const members = involved.filter((name) => steps.hasAllSteps(name) && isUp(name));
-  const silence = steps.isStandstill ? describeSilence(events, members, { eventIndex, atMicros }) : [];
+  const silence = steps.isStandstill ? describeSilence(events, members) : [];
   const describe = (name: string): string =>
     narration.describeNode(name, values, (field) => steps.isChecked(name, field));
   const states = involved.map((name) => ({ name, text: isUp(name) ? describe(name) : 'down' }));
@@ -175,53 +177,21 @@ function countCoveredEvents({ violation, nodes, timeline }: RunModel): number {
   return Math.min(MAX_EVENTS + eventIndex - first, 3 * MAX_EVENTS);
 }
 
-function gatherFacts(steps: Steps, isShrunk: boolean): FailedRun {
-  const { timeline, nodes, activity } = steps.model;
-  const violation = steps.model.violation!;
-  const facts = listFacts(steps.narration.events, activity, nodes).filter((fact) => addsInformation(fact, steps));
+/** Returns the calls of the same run without faults, if comparing them is likely to help. */
+function findComparedCalls({ facts, violation, nodeNames, blackBoxes, steps }: FactsOfRun, isShrunk: boolean) {
   const faultCount = facts.filter((fact) => fact.kind === 'fault').length;
   // The first difference from the fault-free run is rarely the cause if there are many faults. The same goes for
   // protocols, where any fault changes the traffic.
-  const isProtocol = (name: string): boolean => nodes.blackBoxes.includes(name) || steps.hasAllSteps(name);
-  const compares = faultCount > 0 && (isShrunk || faultCount === 1) && !nodes.names.some(isProtocol);
-  const healthy = compares ? findHealthyCalls(timeline, violation.atMicros) : undefined;
-  return {
-    facts,
-    steps,
-    activity,
-    violation,
-    isShrunk,
-    nodeNames: nodes.names,
-    blackBoxes: nodes.blackBoxes,
-    tester: timeline.scenario.extension?.work?.node,
-    healthyCalls: healthy?.filter(({ isDatagram, node }) => !isDatagram || !steps.showsState(node)),
-  };
+  const isProtocol = (name: string): boolean => blackBoxes.includes(name) || steps.hasAllSteps(name);
+  const compares = faultCount > 0 && (isShrunk || faultCount === 1) && !nodeNames.some(isProtocol);
+  const healthy = compares ? findHealthyCalls(steps.model.timeline, violation.atMicros) : undefined;
+  return healthy?.filter(({ isDatagram, node }) => !isDatagram || !steps.showsState(node));
 }
 
-/** Whether a fact is worth showing. Datagrams and log lines aren't if `steps` already describes the same activity. */
-function addsInformation(fact: Fact, steps: Steps): boolean {
-  if (callOf(fact)?.isDatagram) return !steps.showsState(fact.node);
-  if (fact.kind !== 'note' && fact.kind !== 'output') return true;
-  const isOperation =
-    steps.isClient(fact.node) && steps.in(fact.at.eventIndex).some((step) => step.sentences.length > 0);
-  return steps.isProcess(fact.node) && (!isOperation || isUncaught(fact));
-}
-
-function toStoryLine(line: PlacedSentence): PlacedSentence {
-  const { eventIndex, atMicros, isMarked, isFault, isLostWrite, transaction, call, place, mentions = [] } = line;
-  const { node, text, remarks = [], importance = 0, abbreviations = [] } = line;
+/** Joins a sentence's text and remarks, but keeps its parts if a report can use them to shorten the line. */
+function toStoryLine(sentence: PlacedSentence): PlacedSentence {
+  const { node, text, remarks = [], importance = 0, abbreviations = [], ...line } = sentence;
   const hasParts = node !== undefined || remarks.length + abbreviations.length > 0;
-  return {
-    eventIndex,
-    atMicros,
-    text: inWords(line),
-    ...(hasParts && { parts: { ...(node && { node }), text, remarks, importance, abbreviations } }),
-    ...(isMarked && { isMarked }),
-    ...((line.isWhole ?? isLostWrite) && { isWhole: true }),
-    ...(isFault && { isFault }),
-    ...(isLostWrite && { isLostWrite }),
-    ...(transaction && { transaction }),
-    ...(call && { call, place }),
-    ...(mentions.length > 0 && { mentions }),
-  };
+  const parts = { ...(node && { node }), text, remarks, importance, abbreviations };
+  return { ...line, text: inWords(parts), ...(hasParts && { parts }), ...(line.isLostWrite && { isWhole: true }) };
 }

@@ -10,10 +10,9 @@ import { Causes, isRemark } from './chain/causes.ts';
 import { Chain } from './chain/chain.ts';
 import { findFocus } from './chain/focus.ts';
 import { findRace } from './chain/race.ts';
-import { findEnding, findRoots } from './chain/symptoms.ts';
+import { findEnding, findRoots, findUnanswered } from './chain/symptoms.ts';
 import { isCall, isFault, momentOf, toTrail, type CallFact, type Fact, type FactsOfRun } from './facts/facts.ts';
 import { groupRepeats } from './facts/repeats.ts';
-import type { Steps } from './facts/steps.ts';
 import { carries, sends } from './facts/values.ts';
 import { describeAftermath } from './remarks/aftermath.ts';
 import { describeDiskRules } from './remarks/disk-rules.ts';
@@ -21,7 +20,7 @@ import { describeBitRot, describeFailedCalls, describeFileLife } from './remarks
 import { describeOmission, findFirstDifference, type Difference } from './remarks/first-difference.ts';
 import { describeLostConnections, findLastLosses, type Loss } from './remarks/lost-connections.ts';
 import { findOverlap } from './remarks/overlap.ts';
-import { describeHandler, describeHoldings, describeOpenStep, findUnanswered } from './remarks/stuck-nodes.ts';
+import { describeHandler, describeHoldings, describeOpenStep } from './remarks/stuck-nodes.ts';
 import { describeOtherFaults } from './sentences/describe-faults.ts';
 import type { OrderedLine } from './sentences/call-lines.ts';
 import { stepLines } from './sentences/step-lines.ts';
@@ -35,38 +34,32 @@ const MAX_NOTES = 12;
 
 export interface FailedRun extends FactsOfRun {
   readonly isShrunk: boolean;
-  readonly steps?: Steps;
   /** The calls made when the same seed runs without faults, if known. */
   readonly healthyCalls: readonly RunCall[] | undefined;
 }
 
 export interface ComposedStory extends Pick<Story, 'overlap' | 'disk' | 'focus'> {
   readonly lines: readonly PlacedSentence[];
-  /** The ids or numbers in the violation's message, such as `id24`. */
-  readonly values: readonly string[];
 }
 
 export function composeStory(run: FailedRun): ComposedStory {
-  const { facts, activity, violation, healthyCalls, steps } = run;
+  const { facts, activity, violation, values, healthyCalls, steps } = run;
   const { eventIndex, atMicros } = violation;
-  const endMicros = steps?.model.timeline.endMicros ?? atMicros;
-  const causes = new Causes(run, steps);
-  const { values } = causes;
+  const causes = new Causes(run);
   // Replies don't explain a violation on a protocol node or a Linux server.
   const ending = violation.nodes.every((node) => causes.isExplainedByCalls(node)) ? findEnding(facts, violation) : [];
-  const losses = findLastLosses(activity, endMicros);
+  const losses = findLastLosses(run);
   const difference = healthyCalls && findFirstDifference(facts, healthyCalls, values);
   const overlap = findOverlap(run, causes);
-  const symptoms = { violation, facts, ending, difference };
-  const unanswered = findUnanswered(symptoms);
+  const symptoms = { ...run, ending };
   const known = [...ending, ...(overlap?.calls ?? [])].flatMap((fact) => causes.factFor(fact.call));
   const differing = causes.factFor(difference?.fact?.call);
 
-  const writer = new StoryWriter(run, values);
-  const operations = steps ? findOperationCalls(facts, steps) : [];
+  const writer = new StoryWriter(run);
+  const operations = findOperationCalls(run);
   for (const { fact, id } of operations) writer.addRemark(fact, { text: `op${id}` });
-  for (const fact of new Set(ending)) writer.addRemark(fact, describeMissingValue(fact, causes));
-  for (const fact of new Set(unanswered)) writer.addRemark(fact, describeHandler(fact.call));
+  for (const fact of new Set(ending)) writer.addRemark(fact, describeMissingValue(fact, values, causes));
+  for (const fact of new Set(findUnanswered(symptoms))) writer.addRemark(fact, describeHandler(fact.call));
   for (const fact of differing)
     writer.addRemark(fact, { text: `first difference: the fault-free run gets ${difference!.text}` });
 
@@ -87,37 +80,36 @@ export function composeStory(run: FailedRun): ComposedStory {
   const named = operations.map(({ fact }) => fact);
   for (const fact of [...known, ...named, ...differing, ...faults, ...racing]) chain.add(fact);
 
-  const mark = findFocus(run, causes, { ending, unanswered, lastLoss });
+  const mark = findFocus(symptoms, causes, lastLoss);
   if (mark !== undefined) {
     chain.add(mark.fact);
     writer.mark(mark.fact, mark.focus.eventIndex);
   }
 
-  for (const fact of findFewNotes(causes)) chain.add(fact);
-  const written = writer.write(chain.facts, (step) => stepLines(step, chain.visits.get(step)?.trails ?? [], steps!));
-  const ofFiles = steps ? describeFileLife([...chain.facts], facts, values, steps.narration) : [];
-  const failedCalls = steps ? describeFailedCalls([...chain.facts], steps.narration) : [];
-  const damage = steps ? describeBitRot([...chain.facts], steps.narration) : [];
-  const lines = [...written, ...ofFiles, ...failedCalls, ...damage, ...missingCallLines(difference, facts)].sort(
+  for (const fact of findFewNotes(run, causes)) chain.add(fact);
+  const written = writer.write(chain.facts, (step) => stepLines(step, chain.visits.get(step)?.trails ?? [], steps));
+  const chosen = [...chain.facts];
+  const ofValues = describeFileLife(chosen, run);
+  const ofFaults = [...describeFailedCalls(chosen, steps.narration), ...describeBitRot(chosen, steps.narration)];
+  const lines = [...written, ...ofValues, ...ofFaults, ...missingCallLines(difference, facts)].sort(
     (a, b) => a.at.order - b.at.order,
   );
-  const omission = healthyCalls && describeOmission(facts, healthyCalls, values);
+  const omission = healthyCalls && describeOmission(run, healthyCalls);
   const isNew = omission !== undefined && omission.text !== difference?.text;
   const closing: EventSentence[] = [
     ...(isNew ? [{ ...omission, text: `This call only happens in the fault-free run: ${omission.text}` }] : []),
     ...describeOpenStep(violation, activity),
-    ...describeHoldings(symptoms, activity),
-    ...describeLostConnections(losses, activity, { violationIndex: eventIndex, endMicros }, values),
-    ...describeAftermath(ending, activity, violation, values).map((text) => ({ text })),
+    ...describeHoldings(symptoms, difference),
+    ...describeLostConnections(losses, run),
+    ...describeAftermath(ending, run).map((text) => ({ text })),
     ...describeOtherFaults(facts, chain.facts),
   ];
-  const disk = describeDiskRules([...chain.facts], run, (node) => steps?.isProcess(node) ?? true);
+  const disk = describeDiskRules(chosen, run);
   return {
     lines: [
       ...lines.map(({ at, ...sentence }) => ({ ...sentence, eventIndex: at.eventIndex, atMicros: at.atMicros })),
       ...closing.map((sentence) => ({ ...sentence, eventIndex, atMicros, isWhole: true as const })),
     ],
-    values,
     ...(overlap && { overlap: overlap.lines }),
     ...(disk.length > 0 && { disk }),
     ...(mark && { focus: mark.focus }),
@@ -125,13 +117,10 @@ export function composeStory(run: FailedRun): ComposedStory {
 }
 
 /** Returns the calls whose replies ended the operations that the violation names, for clients that make requests. */
-function findOperationCalls(
-  facts: readonly Fact[],
-  { returns, narration, model }: Steps,
-): { fact: Fact; id: number }[] {
-  return returns.flatMap((index) => {
-    const event = narration.eventAt(index)!;
-    const ids = operationsEndedBy(event, model.violation!);
+function findOperationCalls({ facts, violation, steps }: FactsOfRun): { fact: Fact; id: number }[] {
+  return steps.returns.flatMap((index) => {
+    const event = steps.narration.eventAt(index)!;
+    const ids = operationsEndedBy(event, violation);
     const calls = facts.filter(
       (fact) => isCall(fact) && fact.node === event.header.node && fact.end?.eventIndex === index,
     );
@@ -157,11 +146,11 @@ function findNeededFaults({ facts, isShrunk }: FailedRun, losses: readonly Loss[
  * Returns the faults, plus the program output and `note()` calls after the first fault, if they all fit in a few lines.
  * They may reveal a cause that we missed when tracing back from the violation.
  */
-function findFewNotes({ facts, steps, blackBoxes }: Causes): Fact[] {
+function findFewNotes({ steps, blackBoxes }: FactsOfRun, { facts }: Causes): Fact[] {
   const faults = facts.filter(isFault);
   const printed = facts.filter((fact) => fact.kind === 'output' && isRemark(fact) && !blackBoxes.includes(fact.node));
   const output = [...groupRepeats(printed)].flatMap(([line, equal]) => (equal.length === 1 ? line : []));
-  const noted = steps?.all.filter(({ sentences }) => sentences.some(({ isNote }) => isNote)) ?? [];
+  const noted = steps.all.filter(({ sentences }) => sentences.some(({ isNote }) => isNote));
   const notes = [...output, ...noted].filter(({ at }) => at.order > (faults[0]?.at.order ?? Infinity));
   return notes.length > 0 && notes.length + faults.length <= MAX_NOTES ? [...faults, ...notes] : [];
 }
@@ -180,7 +169,7 @@ function missingCallLines(difference: Difference | undefined, facts: readonly Fa
  * Returns a remark such as "the reply does not contain id24", for a value mentioned in the violation. Only considers
  * values that appear literally in some call, because any other value might be in the reply in an encoded form.
  */
-function describeMissingValue(fact: CallFact, { values, facts }: Causes): EventSentence | undefined {
+function describeMissingValue(fact: CallFact, values: readonly string[], { facts }: Causes): EventSentence | undefined {
   const body = (fact.end && fact.call.end!.reply?.body) ?? '';
   // Skip empty replies, and truncated replies, which might contain the value further on.
   if (!/^[[{]\s*\S.*[\]}]$/s.test(body)) return undefined;

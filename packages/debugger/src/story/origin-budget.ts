@@ -3,16 +3,12 @@
  * line requires a stack trace for every promise, which in a large program costs more than the run itself. So we draft
  * the story first, and then capture stack traces only near the draft's events.
  */
-import type { Failure, Scenario, Timeline, TraceLine } from '@barksim/sim-core';
-import { ACTIVITY_KINDS, groupByEvent } from '@barksim/sim-core/internal';
-import { ActivityCollector } from '../model/activity-collector.ts';
-import type { RunActivity } from '../model/run-activity.ts';
+import type { Failure, Scenario } from '@barksim/sim-core';
 import { RunModel, timelineOfFailure, type StoryFailure } from '../model/run-model.ts';
-import { RunNodes } from '../model/run-nodes.ts';
 import { composeStory } from './compose-story.ts';
 import { FREE_ORIGINS, MAX_EVENTS } from './facts/facts.ts';
-import { listFacts } from './facts/list-facts.ts';
-import { listLastCalls } from './remarks/lost-connections.ts';
+import { gatherFacts } from './facts/list-facts.ts';
+import { findLastLosses } from './remarks/lost-connections.ts';
 
 /** Start capturing stack traces this many events before a call, since the caller may first wait for a connection. */
 const LEAD_EVENTS = 50;
@@ -41,18 +37,14 @@ export function modelForStory(scenario: Scenario, failure: StoryFailure): RunMod
   const { violation } = failure;
   // State machines don't need stack traces, and tracing would slow them down.
   if (scenario.extension === undefined) return new RunModel(timelineOfFailure(scenario, failure), violation);
-  const collector = new ActivityCollector(undefined, () => false);
-  const lines: TraceLine[] = [];
-  const timeline = timelineOfFailure(scenario, failure, {
-    trace(line) {
-      collector.trace(line);
-      const age = violation.eventIndex - line.i;
-      if (line.i > 0 && age >= 0 && age <= MAX_EVENTS && !ACTIVITY_KINDS.has(line.kind)) lines.push(line);
-    },
-    wantsOrigin: (eventIndex) => collector.wantsOrigin(eventIndex),
-  });
-  if (collector.originCount <= FREE_ORIGINS) return new RunModel(timeline, violation);
-  const near = findEventsNearDraft(timeline, failure, lines, collector.finish());
+  let originCount = 0;
+  const wantsOrigin = (): boolean => {
+    originCount += 1;
+    return false;
+  };
+  const timeline = timelineOfFailure(scenario, failure, { trace() {}, wantsOrigin });
+  if (originCount <= FREE_ORIGINS) return new RunModel(timeline, violation);
+  const near = findEventsNearDraft(new RunModel(timeline, violation, wantsOrigin), failure);
   return new RunModel(timeline, violation, (eventIndex) => near[eventIndex] === 1);
 }
 
@@ -60,33 +52,18 @@ export function modelForStory(scenario: Scenario, failure: StoryFailure): RunMod
  * Flags the events that need stack traces. Drafts the report's "What happened" section without any, then flags the
  * events near each call that the draft mentions, and near the last call on each lost connection.
  */
-function findEventsNearDraft(
-  { scenario, plan, bug, totalEvents, endMicros }: Timeline,
-  { violation, foundIn }: StoryFailure,
-  trace: readonly TraceLine[],
-  activity: RunActivity,
-): Uint8Array {
-  const nodes = new RunNodes(scenario, plan, bug);
-  const events = groupByEvent(trace);
-  const { lines } = composeStory({
-    facts: listFacts(events, activity, nodes),
-    activity,
-    violation,
-    isShrunk: foundIn !== undefined,
-    nodeNames: nodes.names,
-    blackBoxes: nodes.blackBoxes,
-    tester: scenario.extension?.work?.node,
-    healthyCalls: undefined,
-  });
-  const calls = new Map(activity.calls.map((call) => [call.id, call]));
-  const near = new Uint8Array(totalEvents + 1);
+function findEventsNearDraft(model: RunModel, { violation, foundIn }: StoryFailure): Uint8Array {
+  const run = gatherFacts(model, model.narrate(violation.eventIndex - MAX_EVENTS, violation.eventIndex));
+  const { lines } = composeStory({ ...run, isShrunk: foundIn !== undefined, healthyCalls: undefined });
+  const calls = new Map(run.activity.calls.map((call) => [call.id, call]));
+  const near = new Uint8Array(model.timeline.totalEvents + 1);
   for (const { eventIndex, call: id } of lines) {
     const call = calls.get(id ?? '');
     const [first, last] =
       call === undefined ? [eventIndex, eventIndex] : [call.start.eventIndex, (call.end ?? violation).eventIndex];
     near.fill(1, Math.max(1, first - LEAD_EVENTS), last + 1);
   }
-  for (const { start, end = start } of listLastCalls(activity, endMicros)) {
+  for (const { start, end = start } of findLastLosses(run).map(({ lastCall }) => lastCall)) {
     near.fill(1, Math.max(1, start.eventIndex - LEAD_EVENTS), start.eventIndex + 1);
     near[end.eventIndex] = 1;
   }

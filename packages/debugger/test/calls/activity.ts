@@ -6,6 +6,10 @@ import type { RunNodes } from '../../src/model/run-nodes.ts';
 import type { FactsOfRun } from '../../src/story/facts/facts.ts';
 import { listFacts } from '../../src/story/facts/list-facts.ts';
 import type { ComposedStory } from '../../src/story/compose-story.ts';
+import type { Narration } from '../../src/model/narration.ts';
+import type { RunModel } from '../../src/model/run-model.ts';
+import { Steps } from '../../src/story/facts/steps.ts';
+import { findReportedValues } from '../../src/story/facts/values.ts';
 
 const NODES = ['app', 'db', 'other'];
 
@@ -66,14 +70,24 @@ export function runOf({ trace = [], violation, blackBoxes = [], ...given }: Happ
     definitionOf: ({ kind }: Fault) => findFaultDefinition(kind),
     targetsOf: (plan: { nodes?: number[] }) => plan.nodes?.map((node) => NODES[node]) ?? [],
   };
-  return {
+  return withoutSteps({
     facts: listFacts(events, activity, nodes as unknown as RunNodes),
     violation: { property: 'p', expected: 'e', seen: 'wrong', nodes: [], ...at(100), ...violation },
     nodeNames: NODES,
     blackBoxes,
     tester: undefined,
     activity,
-  };
+  });
+}
+
+/** Completes a run that ends at its violation, and whose nodes are processes that don't expose any state. */
+export function withoutSteps<Run extends Omit<FactsOfRun, 'steps' | 'values'>>(run: Run): Run & FactsOfRun {
+  const { violation, activity, nodeNames: names, blackBoxes } = run;
+  const timeline = { endMicros: violation.atMicros, plan: {}, firstRuleBreaks: [] };
+  const nodes = { names, blackBoxes, narratorOf: () => ({ piece() {} }) };
+  const model = { violation, activity, timeline, nodes } as unknown as RunModel;
+  const narration = { events: [], sentences: [], clients: new Set(), eventAt() {} } as unknown as Narration;
+  return { ...run, steps: new Steps(model, narration), values: findReportedValues(violation, names) };
 }
 
 export function linesOf({ lines }: ComposedStory): string[] {

@@ -229,11 +229,11 @@ describe('a connection', () => {
       1,
     ],
   ])('%s', (_claim, changes, { calls = [], connections = [], ...others }, count) => {
-    const { activity } = runOf({
+    const run = runOf({
       calls: [call(10, 'GET /', ok(11)), ...calls],
       connections: [{ ...connection, ...changes }, ...connections],
       ...others,
     });
-    expect(findLastLosses(activity, at(100).atMicros)).toHaveLength(count);
+    expect(findLastLosses(run)).toHaveLength(count);
   });
 });

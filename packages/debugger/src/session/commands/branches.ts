@@ -1,18 +1,9 @@
 /** Commands that change one thing in the run and show what would have happened. */
 import fs from 'node:fs';
 import path from 'node:path';
-import {
-  checkName,
-  FAULT_KINDS,
-  formatFailure,
-  parseMicros,
-  type Fault,
-  type Plan,
-  type Timeline,
-} from '@barksim/sim-core';
-import { runBranch } from '../../branches/run-branch.ts';
+import { checkName, formatFailure, parseMicros, type Fault, type Plan, type Timeline } from '@barksim/sim-core';
+import { failureIn, runBranch } from '../../branches/run-branch.ts';
 import { faultKindOf, type BranchChange } from '../../branches/change.ts';
-import { failureIn } from '../../failure-in.ts';
 import { inColumns } from '../../rendering/columns.ts';
 import { describeEvent } from '../../rendering/trace-lines.ts';
 import { CommandError, type Command, type CommandContext } from '../command.ts';
@@ -85,10 +76,7 @@ function findFault({ cursor }: CommandContext, kind: string | undefined): number
   const kinds = faultKindsIn(cursor.timeline.plan);
   if (kind !== undefined && kinds.includes(kind)) return kind;
   if (kinds.length === 0) throw new CommandError('this run has no faults');
-  const isKind = (FAULT_KINDS as readonly string[]).includes(kind ?? '');
-  let problem = `unknown fault '${kind}'`;
-  if (kind === undefined) problem = 'missing fault kind';
-  else if (isKind) problem = `no ${kind} in this run`;
+  const problem = kind === undefined ? 'missing fault kind' : `no ${kind} in this run`;
   throw new CommandError(`${problem}: expected one of ${kinds.join(', ')}`);
 }
 

@@ -132,10 +132,10 @@ async function addBreakpoint(
 /** Finds files by path or path suffix. If several match, returns only those in which `line` runs. */
 async function findFiles({ lines }: CommandContext, name: string, line: number): Promise<string[]> {
   if (fs.existsSync(name)) return [fs.realpathSync(name)];
-  const files = await lines.files();
+  const files = await lines.request('files');
   const named = files.filter((file) => file.endsWith(path.sep + path.normalize(name)));
   if (named.length === 1) return named;
-  const isReached = await Promise.all(named.map((file) => lines.reaches(file, line)));
+  const isReached = await Promise.all(named.map((file) => lines.request('reaches', file, line)));
   if (isReached.includes(true)) return named.filter((_file, at) => isReached[at]);
   if (named.length > 0) throw new CommandError(`no node reaches line ${line} of any file named '${name}' in this run`);
   const expected =
@@ -214,8 +214,8 @@ const locals: Command = {
   async run(context, [word]) {
     const { lines, style } = context;
     const shown: string[] = [];
-    for (const { name: scope, reference } of await lines.scopes((await parseFrame(context, word)).id)) {
-      const variables = await lines.variables(reference);
+    for (const { name: scope, reference } of await lines.request('scopes', (await parseFrame(context, word)).id)) {
+      const variables = await lines.request('variables', reference);
       if (scope === 'Module') {
         const names = variables.filter(({ type }) => type !== 'function').map(({ name }) => name);
         if (names.length > 0) shown.push(style.palette.faint(shortened(`module: ${names.join(', ')}`, style.width)));
@@ -239,8 +239,8 @@ const print: Command = {
   async run(context, _words, typed) {
     const expression = typed.trim().replace(/^\S+\s*/, '');
     if (expression === '') throw new CommandError(`missing expression; usage: ${this.usage}`);
-    await readStack(context);
-    const { details, note } = await context.lines.evaluate(expression);
+    const [top] = await readStack(context);
+    const { details, note } = await context.lines.request('evaluate', expression, top!.id);
     return [...details.split('\n').map(printable), ...(note === undefined ? [] : [context.style.palette.faint(note)])];
   },
 };

@@ -1,9 +1,8 @@
-import fs from 'node:fs';
 import path from 'node:path';
 import { formatMicros, type ReportedViolation, type SourcePlace, type TraceLine } from '@barksim/sim-core';
 import type { DebugCursor } from '../../cursor/debug-cursor.ts';
 import { findSteps } from '../../model/find-calls.ts';
-import { describePlace, describeStep, type CallStyle } from '../../calls/call-text.ts';
+import { describePlace, describeStep, readSource, type CallStyle } from '../../calls/call-text.ts';
 import { changedFields } from '../../rendering/changes.ts';
 import { describeEffect, describeEvent } from '../../rendering/trace-lines.ts';
 import { printable } from '../../rendering/printable.ts';
@@ -58,7 +57,7 @@ export function nameOfFile(file: string): string {
 
 /** Returns a line of a file, and `around` lines before and after it. */
 export function listSource({ file, line }: SourcePlace, around: number, { palette, width }: CallStyle): string[] {
-  const source = fs.existsSync(file) ? fs.readFileSync(file, 'utf8').split(/\r?\n/) : [];
+  const source = readSource(file);
   const first = Math.max(1, line - around);
   return source.slice(first - 1, line + around).map((text, at) => {
     const isCurrent = first + at === line;
@@ -72,7 +71,7 @@ export function describeActivity(cursor: DebugCursor, style: CallStyle): string[
   const { activity } = cursor.model;
   const steps = findSteps(activity, cursor.position);
   const crashes = activity.crashes.filter(({ eventIndex }) => eventIndex === cursor.position);
-  const losses = crashes.flatMap((crash) => readCrash(crash, false));
+  const losses = crashes.flatMap(readCrash);
   return [
     ...steps.slice(0, DETAIL_LINES).map((step) => describeStep(step, style)),
     ...(steps.length > DETAIL_LINES

@@ -30,7 +30,7 @@ import {
 import { groupRepeats, patternOf } from '../facts/repeats.ts';
 import { familyOf, FaultEffects, untilOf } from '../facts/fault-effects.ts';
 import type { Steps } from '../facts/steps.ts';
-import { carries, findReportedValues } from '../facts/values.ts';
+import { carries } from '../facts/values.ts';
 
 /** Up to this length, all of a transaction's statements count as causes. See `#ofStatement` for longer ones. */
 const SHORT_TRANSACTION = 12;
@@ -39,23 +39,19 @@ const MAX_RESTARTS = 3;
 export class Causes {
   /** The calls, faults, exits and log lines that the story can choose from, in chronological order. */
   readonly facts: readonly Fact[];
-  /** The ids or numbers in the violation's message, such as `id24`. */
-  readonly values: readonly string[];
   readonly effects: FaultEffects;
-  /** The nodes' state changes. Undefined in the preliminary pass that only decides which stack traces to capture. */
-  readonly steps: Steps | undefined;
-  readonly blackBoxes: readonly string[];
+  readonly #run: FactsOfRun;
+  readonly #steps: Steps;
   readonly #calls: ReadonlyMap<string, CallFact>;
   readonly #parents: ReadonlyMap<string, CallFact>;
   readonly #transactions = new Map<string | undefined, StatementFact[]>();
   readonly #checked: readonly string[];
 
-  constructor(run: FactsOfRun, steps: Steps | undefined) {
-    const { facts, violation } = run;
-    this.steps = steps;
-    this.blackBoxes = run.blackBoxes;
-    this.values = findReportedValues(violation, run.nodeNames);
-    this.effects = new FaultEffects(run, steps?.listStops());
+  constructor(run: FactsOfRun) {
+    const { facts, violation, steps } = run;
+    this.#run = run;
+    this.#steps = steps;
+    this.effects = new FaultEffects(run);
     this.#calls = new Map(facts.filter(isCall).map((fact) => [fact.call.id, fact]));
     this.#parents = findParents(this.#calls);
     this.#checked = queriedNamesOf(violation);
@@ -76,7 +72,7 @@ export class Causes {
    * changes already describe it fully.
    */
   isExplainedByCalls(node: string): boolean {
-    return !this.blackBoxes.includes(node) && this.steps?.hasAllSteps(node) !== true;
+    return !this.#run.blackBoxes.includes(node) && !this.#steps.hasAllSteps(node);
   }
 
   /** Returns the entry in `facts` for a call, if any. For a SQL call, this can be the statement that the server ran. */
@@ -105,7 +101,7 @@ export class Causes {
    * other nodes the fault's description implies them.
    */
   isSilent(fact: Fact): boolean {
-    const showsState = this.steps?.showsState(fact.node) === true;
+    const showsState = this.#steps.showsState(fact.node);
     if (fact.kind === 'step') return fact.isSilent || !showsState;
     const isImplied =
       isRestart(fact) ||
@@ -116,7 +112,7 @@ export class Causes {
   /** Returns the call that a fault hit, and any resulting restarts that changed a state machine's state. */
   effectsOf(fault: Fact): Trail[] {
     const outages = this.effects.outages.filter(({ facts }) => facts.includes(fault));
-    const boots = outages.flatMap(({ node, to }) => this.steps?.in(to, node) ?? []);
+    const boots = outages.flatMap(({ node, to }) => this.#steps.in(to, node));
     const changing = boots.filter(
       ({ event, change }) => event.accesses !== undefined && !isSameValue(change.before, change.after),
     );
@@ -132,10 +128,10 @@ export class Causes {
     const ofOutage = change.hasBooted ? (outage?.facts ?? []) : [];
     return [
       ...ofOutage,
-      ...ofOutage.flatMap((fact) => this.steps!.writersOf(fact)),
+      ...ofOutage.flatMap((fact) => this.#steps.writersOf(fact)),
       ...this.effects.targeting(node, at.eventIndex),
-      ...[...this.steps!.lastHeardBy(step)].flatMap(([peer, since]) => this.effects.silencing(peer, since, step)),
-      ...this.steps!.lossesOf(step).flatMap((message) => this.effects.causeOfLoss(message)),
+      ...[...this.#steps.lastHeardBy(step)].flatMap(([peer, since]) => this.effects.silencing(peer, since, step)),
+      ...this.#steps.lossesOf(step).flatMap((message) => this.effects.causeOfLoss(message)),
     ];
   }
 
@@ -161,10 +157,12 @@ export class Causes {
 
   of(fact: Fact): Trail[] {
     if (fact.kind !== 'step') return this.#ofOther(fact).map(toTrail);
-    const ofState = this.steps!.causesOf(fact);
-    if (this.isSilent(fact) || !this.steps!.isProcess(fact.node)) return ofState;
-    if (this.steps!.isClient(fact.node) && this.blackBoxes.length > 0)
-      return [...this.#fateOf(fact), ...this.blackBoxes.flatMap((node) => this.#pastOf(node, Infinity))].map(toTrail);
+    const ofState = this.#steps.causesOf(fact);
+    if (this.isSilent(fact) || !this.#steps.isProcess(fact.node)) return ofState;
+    if (this.#steps.isClient(fact.node) && this.#run.blackBoxes.length > 0)
+      return [...this.#fateOf(fact), ...this.#run.blackBoxes.flatMap((node) => this.#pastOf(node, Infinity))].map(
+        toTrail,
+      );
     const calls = this.isExplainedByCalls(fact.node) ? this.#callsIn(fact) : [];
     return [
       ...ofState,
@@ -201,7 +199,7 @@ export class Causes {
     const isOfClock = (fact: Fact): boolean =>
       isFault(fact) && familyOf(fact) === 'clocks' && (fact.targets.length === 0 || fact.targets.includes(node));
     return [
-      ...(this.steps?.showsState(node) ? this.steps.memoryOf(node, order) : []),
+      ...(this.#steps.showsState(node) ? this.#steps.memoryOf(node, order) : []),
       ...this.#workOf(node, order),
       requests.filter((fact) => callOf(fact)!.fault !== undefined),
       requests.filter(isWrite),
@@ -211,7 +209,7 @@ export class Causes {
 
   /** Returns a node's latest state changes or, if its state isn't visible, its faults and unusual log lines. */
   #pastOf(node: string, order: number): Series[] {
-    if (this.steps?.hasAllSteps(node)) return this.steps.memoryOf(node, order);
+    if (this.#steps.hasAllSteps(node)) return this.#steps.memoryOf(node, order);
     const earlier = this.#before(order);
     return [earlier.filter((fact) => isDisruptionOf(node, fact)), listUnusualLines(node, earlier)];
   }
@@ -219,9 +217,9 @@ export class Causes {
   /** Returns each Linux server's faults and unusual log lines after a write, since any server could have lost it. */
   #fateOf({ at }: Fact): Series[] {
     const later = this.facts.filter((fact) => (isFault(fact) ? untilOf(fact) > at.atMicros : fact.at.order > at.order));
-    return this.blackBoxes.flatMap((node) => [
+    return this.#run.blackBoxes.flatMap((node) => [
       later.filter((fact) => isDisruptionOf(node, fact)),
-      this.steps?.hasAllSteps(node) ? [] : listUnusualLines(node, later),
+      this.#steps.hasAllSteps(node) ? [] : listUnusualLines(node, later),
     ]);
   }
 
@@ -366,7 +364,7 @@ export class Causes {
 
   /** Returns everything that a Linux server logged in the same event, such as what it loaded after a restart. */
   #linesIn({ node, at }: Fact): Series {
-    if (this.steps?.hasAllSteps(node)) return [];
+    if (this.#steps.hasAllSteps(node)) return [];
     return this.facts.filter((fact) => 'pattern' in fact && fact.node === node && fact.at.eventIndex === at.eventIndex);
   }
 
@@ -380,7 +378,7 @@ export class Causes {
   }
 
   #hasValue(fact: Fact): boolean {
-    return this.values.some((value) => carries(fact, value));
+    return this.#run.values.some((value) => carries(fact, value));
   }
 
   /** Returns the entries in `facts` that precede `order`, newest first. */

@@ -12,12 +12,12 @@ import {
   isUncaught,
   lostFilesOf,
   ownPlaceOf,
-  type CallFact,
   type Fact,
   type FactsOfRun,
 } from '../facts/facts.ts';
 import { has, isIdentifier } from '../facts/values.ts';
 import type { Causes } from './causes.ts';
+import { findUnanswered, type Symptoms } from './symptoms.ts';
 
 /** The fact that the report marks with `>`, and the location of the code behind it. */
 export interface Mark {
@@ -25,43 +25,37 @@ export interface Mark {
   readonly focus: Focus;
 }
 
-interface Evidence {
-  /** The calls that triggered the violation or were still waiting then. */
-  readonly ending: readonly CallFact[];
-  /** The calls in `ending` that their server received, but never answered. */
-  readonly unanswered: readonly CallFact[];
-  /** The restart in which the last copy of a missing value disappeared from the nodes' state. */
-  readonly lastLoss: Fact | undefined;
-}
-
-/** Never picks the `tester` node, because it only runs the checks. */
-export function findFocus(run: FactsOfRun, causes: Causes, evidence: Evidence): Mark | undefined {
+/**
+ * Never picks the `tester` node, because it only runs the checks. `lastLoss` is the restart in which the last copy of a
+ * missing value disappeared from the nodes' state.
+ */
+export function findFocus(run: Symptoms, causes: Causes, lastLoss: Fact | undefined): Mark | undefined {
   return [
     ...findThrow(run, causes).map(markOf),
-    ...findBrokenRule(run, causes).map(markOf),
-    ...findHangs(run, evidence),
-    ...findDataLoss(causes, evidence).map(markOf),
+    ...findBrokenRule(run).map(markOf),
+    ...findHangs(run),
+    ...findDataLoss(run, lastLoss).map(markOf),
     ...findHitCall(run, causes).map(markOf),
   ].find(({ focus }) => focus.node !== run.tester);
 }
 
 /** Returns the exception or exit that is the violation. */
-function findThrow({ violation: { property, eventIndex } }: FactsOfRun, { facts, steps }: Causes): Fact[] {
-  if (property === NO_EXCEPTION) return steps?.in(eventIndex).slice(-1) ?? [];
+function findThrow({ violation: { property, eventIndex }, steps }: FactsOfRun, { facts }: Causes): Fact[] {
+  if (property === NO_EXCEPTION) return steps.in(eventIndex).slice(-1);
   const own = facts.filter(({ at }) => at.eventIndex === eventIndex);
   return [...own.filter((fact) => isLife(fact) && fact.change.type === 'own-exit'), ...own.filter(isUncaught)];
 }
 
 /** Returns the step in which a server broke a rule. Harm only shows long after its cause, so its step says nothing. */
-function findBrokenRule({ violation: { harm, eventIndex } }: FactsOfRun, { steps }: Causes): Fact[] {
-  if (steps === undefined) return [];
+function findBrokenRule({ violation: { harm, eventIndex }, steps }: FactsOfRun): Fact[] {
   const violating = harm === undefined && !steps.isStandstill ? steps.in(eventIndex).slice(-1) : [];
   return [...steps.lastRuleBreak(), ...violating].filter(({ node }) => steps.showsState(node) && !steps.isClient(node));
 }
 
 /** Marks the line at which the handler of an unanswered request stopped, or else the call that never ends. */
-function findHangs({ violation }: FactsOfRun, { ending, unanswered }: Evidence): Mark[] {
-  const inHandlers = unanswered.flatMap((fact) => {
+function findHangs(run: Symptoms): Mark[] {
+  const { violation, ending } = run;
+  const inHandlers = findUnanswered(run).flatMap((fact) => {
     const { target: node, handlerPlaces: [place] = [] } = fact.call;
     return place === undefined ? [] : { fact, focus: { eventIndex: fact.arrival!.eventIndex, node, place } };
   });
@@ -70,7 +64,7 @@ function findHangs({ violation }: FactsOfRun, { ending, unanswered }: Evidence):
 }
 
 /** Returns the crash that lost a value that the violation is about, from a node's state or from a file. */
-function findDataLoss({ facts, values }: Causes, { lastLoss }: Evidence): Fact[] {
+function findDataLoss({ facts, values }: FactsOfRun, lastLoss: Fact | undefined): Fact[] {
   const ids = values.filter(isIdentifier);
   const loses = ({ path, before, after }: CrashedFile): boolean =>
     ids.some((id) => has(path, id) || (has(before ?? '', id) && !has(after ?? '', id)));
@@ -79,9 +73,9 @@ function findDataLoss({ facts, values }: Causes, { lastLoss }: Evidence): Fact[]
 }
 
 /** Returns the call that a fault hit, if that was the run's only fault. */
-function findHitCall({ facts }: FactsOfRun, causes: Causes): Fact[] {
+function findHitCall({ facts, steps }: FactsOfRun, causes: Causes): Fact[] {
   const [fault, ...others] = facts.filter(isFault);
-  const isOnly = others.length === 0 && causes.steps?.model.timeline.plan.interventions === undefined;
+  const isOnly = others.length === 0 && steps.model.timeline.plan.interventions === undefined;
   return isOnly ? causes.factFor(causes.effects.targetedCalls.get(fault!)?.call) : [];
 }
 

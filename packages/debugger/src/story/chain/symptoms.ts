@@ -26,6 +26,11 @@ import { followIdentifiers, followInCalls, followWrites, type Life } from './val
 
 const MAX_WAITING = 2;
 
+export interface Symptoms extends FactsOfRun {
+  /** The calls that are still waiting, and the calls that triggered the violation. */
+  readonly ending: readonly CallFact[];
+}
+
 /** Returns the network calls that triggered the violation or were still waiting for a reply when it happened. */
 export function findEnding(facts: readonly Fact[], violation: ReportedViolation): CallFact[] {
   const { eventIndex, atMicros, evidence, nodes, seen } = violation;
@@ -51,23 +56,25 @@ export function findEnding(facts: readonly Fact[], violation: ReportedViolation)
   ];
 }
 
+/** Returns the calls that are still pending at the violation, although their server got them and hasn't crashed. */
+export function findUnanswered({ violation, facts, ending }: Symptoms): CallFact[] {
+  const lives = facts.filter(({ kind, at }) => kind === 'life' && at.eventIndex < violation.eventIndex);
+  return ending.filter(({ arrival, end, call, isIdle }) => {
+    if (isIdle || arrival === undefined || arrival.eventIndex === violation.eventIndex) return false;
+    // A stream may stay open on purpose.
+    const isStream = call.partialReply !== undefined && !isNamedBy(violation, call);
+    const hasReply = end === undefined ? isStream : call.end!.reply !== undefined;
+    return !hasReply && !lives.some(({ node, at }) => node === call.target && at.order > arrival.order);
+  });
+}
+
 export interface Roots extends Life {
   /** The handler calls that the story always shows, such as the one that caused the violation. */
   readonly shown: readonly StepFact[];
 }
 
 export function findRoots(run: FactsOfRun, causes: Causes, ending: Series): Roots {
-  const { steps, values } = causes;
-  const ofSteps = steps === undefined ? { trails: [], shown: [] } : findSteps(run, steps, values);
-  const hasSteps = ofSteps.trails.length > 0;
-  // If the check read node state rather than replies, calls are only indirect causes.
-  const distance = hasSteps && ending.length === 0 ? 1 : 0;
-  const ofCalls = findCalls(run, causes, ending, hasSteps).map((facts) => ({ facts, distance }));
-  return { ...ofSteps, trails: [...ofSteps.trails, ...ofCalls] };
-}
-
-function findSteps(run: FactsOfRun, steps: Steps, values: readonly string[]): Roots {
-  const { violation, nodeNames } = run;
+  const { violation, nodeNames, steps, values } = run;
   const showsState = (node: string): boolean => steps.showsState(node);
   const stepsIn = (index: number | undefined): StepFact[] => steps.in(index).filter(({ node }) => showsState(node));
   const words = wordsIn(violation.seen);
@@ -76,12 +83,13 @@ function findSteps(run: FactsOfRun, steps: Steps, values: readonly string[]): Ro
   const conflicting = stepsIn(violation.evidence);
   const shown = [...(steps.isStandstill ? [] : stepsIn(violation.eventIndex)), ...conflicting];
   const write = followWrites(steps);
-  const life = write ?? followIdentifiers(steps, values, named.filter(showsState));
-  return {
-    trails: write?.trails ?? [...shown.map(essential), ...life.trails, ...followState(steps, named, conflicting)],
-    shown: [...shown, ...steps.lastRuleBreak()],
-    lastLoss: life.lastLoss,
-  };
+  const life = write ?? followIdentifiers(steps, values);
+  const ofSteps = write?.trails ?? [...shown.map(essential), ...life.trails, ...followState(steps, named, conflicting)];
+  const hasSteps = ofSteps.length > 0;
+  // If the check read node state rather than replies, calls are only indirect causes.
+  const distance = hasSteps && ending.length === 0 ? 1 : 0;
+  const ofCalls = findCalls(run, causes, ending, hasSteps).map((facts) => ({ facts, distance }));
+  return { trails: [...ofSteps, ...ofCalls], shown: [...shown, ...steps.lastRuleBreak()], lastLoss: life.lastLoss };
 }
 
 /** Explains a bad state by following the latest changes to the values that the check read. */
@@ -118,20 +126,20 @@ function findCalls(run: FactsOfRun, causes: Causes, ending: Series, hasSteps: bo
     latest.filter((fact) => transactionOf(fact) === key).slice(0, 1),
   );
   const writers = latest.filter((fact) => isWrite(fact) && tablesOf(fact).some(({ table }) => checked.includes(table)));
-  const followed = causes.values.flatMap((value) => followInCalls(causes.facts, value));
+  const followed = run.values.flatMap((value) => followInCalls(causes.facts, value));
   const subject = [...transactions, ...followed];
   const direct = [...ending.map((fact) => [fact]), ...subject, isEmpty(subject) ? writers : []];
   // Fall back to a node's history if no call leads to the violation, or if the check's message mentions the node.
   const named = hasSubject(violation) ? [] : wordsIn(violation.seen);
   const suspects = nodeNames.filter((node) => {
-    if (hasSteps && causes.steps!.hasAllSteps(node)) return false;
+    if (hasSteps && run.steps.hasAllSteps(node)) return false;
     if (violation.nodes.includes(node)) return ending.length === 0 && transactions.length === 0;
     return named.includes(node) || (isEmpty(direct) && violation.nodes.length === 0);
   });
   return [
     ...direct,
     ...violation.nodes
-      .filter((node) => node !== tester && !causes.steps?.hasAllSteps(node))
+      .filter((node) => node !== tester && !run.steps.hasAllSteps(node))
       .flatMap((node) => stateOf(causes, node, violation)),
     listExits(causes).filter((exit) => isEmpty(direct) || !isFinishedClient(exit, causes.facts)),
     ...suspects.filter((node) => node !== tester || isEmpty(direct)).flatMap((node) => causes.memoryOf(node)),

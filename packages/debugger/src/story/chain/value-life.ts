@@ -124,12 +124,11 @@ export function followWrites(steps: Steps): Life | undefined {
  * Finds where nodes stored and lost the ids that a violation mentions. If an id contains a node's name, as in `n2-17`,
  * the result also includes that node's last restart.
  */
-export function followIdentifiers(steps: Steps, reported: readonly string[], [suspect]: readonly string[]): Life {
+export function followIdentifiers(steps: Steps, reported: readonly string[]): Life {
   // In a long list, most identifiers have nothing to do with the bug.
-  const named = reported.length > MAX_VALUES ? [] : reported.filter(isIdentifier);
-  const values = [...named, ...(steps.isStandstill && suspect ? findDropped(steps, suspect) : [])];
+  const values = reported.length > MAX_VALUES ? [] : reported.filter(isIdentifier);
   const lives = values.map((value) => findMoves(steps, value));
-  const stores = lives.slice(0, named.length).flatMap((moves) => storesAt(0, moves));
+  const stores = lives.flatMap((moves) => storesAt(0, moves));
   const losses = lives.flatMap(lastLossesIn);
   const shown = [...losses.slice(-MAX_COPIES), ...stores];
   const words = values.flatMap(wordsIn);
@@ -183,16 +182,6 @@ function readOperations({ narration }: Steps) {
 function writtenBy(operation: { readonly f?: unknown; readonly value?: unknown } | undefined): unknown {
   const { f, value } = operation ?? {};
   return f === 'txn' && Array.isArray(value) ? value.map((step) => step?.[2]) : value;
-}
-
-/** Returns the last id that disappeared from this node's state but is still in another node's, if any. */
-function findDropped({ all, narration }: Steps, node: string): string[] {
-  const { states } = narration.ending;
-  const held = new Set(leavesOf([...states.values()]));
-  const own = new Set(leavesOf(states.get(node)));
-  const earlier = leavesOf(all.filter((step) => step.node === node).map(({ change }) => change.before));
-  const identifiers = earlier.filter((leaf) => typeof leaf === 'string').filter(isIdentifier);
-  return identifiers.filter((leaf) => held.has(leaf) && !own.has(leaf)).slice(-1);
 }
 
 function findMoves(steps: Steps, wanted: unknown): Move[] {

@@ -1,9 +1,6 @@
-/** Selects and describes process exits that weren't caused by a fault killing or stopping the process. */
+/** Selects the process exits that weren't caused by a fault killing or stopping the process. */
 import { groupBy } from '@barksim/checkers/internal';
-import { textAt } from '@barksim/sim-core';
 import type { RunActivity, RunExit } from '../../model/run-activity.ts';
-import type { EventSentence } from '../../model/run-event.ts';
-import { describeProgramEnd } from '../../rendering/trace-lines.ts';
 
 export interface StoryExit extends RunExit {
   readonly type: 'own-exit';
@@ -32,14 +29,4 @@ export function listExits({ exits, calls }: RunActivity, lastIndex: number): Sto
     const nodes = new Set(isEssential ? alike.map(({ node }) => node) : []);
     return { ...exit, type: 'own-exit', isEssential, others: [...nodes].slice(1) };
   });
-}
-
-export function describeExit({ node, code, reason, place, others }: StoryExit): EventSentence {
-  const because = reason === undefined ? '' : ` because ${textAt(reason, place)}`;
-  return {
-    node,
-    text: `${node} ${describeProgramEnd({ type: 'exit', code })}${because}`,
-    ...(place && { mentions: [place] }),
-    remarks: others.length === 0 ? [] : [`followed by ${others.join(', ')}`],
-  };
 }

@@ -21,6 +21,7 @@ import type { CrashedFile, EventMoment, RunActivity, RunCall, RunConnection } fr
 import type { NodeSentence } from '../../model/run-event.ts';
 import { firstLineOf, isProblemOf, transactionsOf, type TransactionKey } from '../../model/trace-facts.ts';
 import type { StoryExit } from './exits.ts';
+import type { Steps } from './steps.ts';
 
 export interface Moment extends EventMoment {
   /** The index of the event, plus a fraction that orders what happens within it. */
@@ -50,7 +51,7 @@ export interface CallFact extends FactBase {
 export interface FaultFact extends FactBase {
   readonly kind: 'fault';
   readonly fault:
-    | { readonly type: 'planned'; readonly plan: Fault; readonly definition?: FaultDefinition | undefined }
+    | { readonly type: 'planned'; readonly plan: Fault; readonly definition: FaultDefinition | undefined }
     | { readonly type: 'dead-connection'; readonly target: string }
     | CallFaultFact;
   /** The affected nodes. An empty list means all nodes. */
@@ -61,8 +62,8 @@ export interface FaultFact extends FactBase {
 
 /** The effect of a crash on a node's files. */
 export interface CrashEffect {
-  /** Whether file data was lost, a directory change was lost, or the files survived unchanged. */
-  readonly type: 'lost-write' | 'lost-entry' | 'kept-files';
+  /** Whether file data or a directory change was lost. */
+  readonly type: 'lost-write' | 'lost-entry';
   readonly files: readonly CrashedFile[];
 }
 
@@ -139,15 +140,14 @@ type Action = 'stores' | 'confirms' | 'loses' | 'removes' | 'overwrites' | 'puts
 export const essential = (step: StepFact): Trail => ({ facts: [step], origin: step.at.eventIndex, isEssential: true });
 export const toTrail = (facts: Series): Trail => ({ facts });
 
-export function followedBy(trails: readonly Trail[]): StatePath[] {
-  return trails.flatMap(({ path }) => (path === undefined ? [] : [path]));
-}
-
 /** Everything known about a run at the time of its violation. */
 export interface FactsOfRun {
   /** The calls, output, faults, crashes and restarts, in chronological order. */
   readonly facts: readonly Fact[];
+  readonly steps: Steps;
   readonly violation: ReportedViolation;
+  /** The ids or numbers in the violation's message, such as `id24`. */
+  readonly values: readonly string[];
   readonly nodeNames: readonly string[];
   readonly blackBoxes: readonly string[];
   /** The node that runs the workload and its checks. */
@@ -239,7 +239,7 @@ export function isLife(fact: Fact): fact is LifeFact {
 
 /** Returns the files whose contents or directory entries were lost in a crash. */
 export function lostFilesOf({ change }: LifeFact): readonly CrashedFile[] {
-  return change.type === 'lost-write' || change.type === 'lost-entry' ? change.files : [];
+  return 'files' in change ? change.files : [];
 }
 
 /** Violation messages shorter than this aren't searched for in output, because they could match by coincidence. */

@@ -1,7 +1,6 @@
 /** Links calls, messages and handler executions to the faults and outages that affected them. */
-import { findFaultDefinition, SECOND, type FaultDefinition, type Micros } from '@barksim/sim-core';
+import { SECOND, type FaultDefinition, type Micros } from '@barksim/sim-core';
 import type { SentMessage } from '../../model/message-fates.ts';
-import type { RunCrash } from '../../model/run-activity.ts';
 import {
   hasFailed,
   isCall,
@@ -14,7 +13,6 @@ import {
   type StepFact,
 } from './facts.ts';
 
-type Stop = Pick<RunCrash, 'node' | 'eventIndex'>;
 type Family = FaultDefinition['family'];
 
 const SLOW_MICROS = SECOND / 2;
@@ -37,16 +35,19 @@ export class FaultEffects {
   readonly #faults: readonly FaultFact[];
   readonly #run: FactsOfRun;
 
-  /** Pass the crashes of state machine nodes as `stops`, because `run.activity` only records crashes of processes. */
-  constructor(run: FactsOfRun, stops: readonly Stop[] = []) {
-    const { facts, activity } = run;
+  constructor(run: FactsOfRun) {
+    const { facts, activity, steps } = run;
     this.#run = run;
     this.#faults = facts.filter(isFault);
     this.targetedCalls = findTargetedCalls(this.#faults, facts.filter(isCall));
     const lives = facts.filter(isLife);
     const exits = lives.filter(({ change }) => change.type !== 'restart').map(({ node, at }) => ({ node, ...at }));
+    // `activity` only records the crashes of processes.
     const starts = new Map(
-      [...activity.crashes, ...exits, ...stops].map((start) => [`${start.eventIndex} ${start.node}`, start]),
+      [...activity.crashes, ...exits, ...steps.listStops()].map((start) => [
+        `${start.eventIndex} ${start.node}`,
+        start,
+      ]),
     );
     this.outages = [...starts.values()]
       .sort((a, b) => a.eventIndex - b.eventIndex)
@@ -112,9 +113,8 @@ export class FaultEffects {
   around({ node, at, event: { cause, header, accesses } }: StepFact): Fact[] {
     const usesDisk = accesses === undefined || accesses.diskReads.size + accesses.diskWrites.size > 0;
     const nodes = header.kind === 'message' ? [node, header.from!] : [node];
-    return this.#inWay(nodes, (cause ?? at).atMicros, at.eventIndex, (family) => family !== 'disks' || usesDisk).slice(
-      -1,
-    );
+    const affects = (family?: Family): boolean => family !== 'disks' || usesDisk;
+    return this.#inWay(nodes, (cause ?? at).atMicros, at.eventIndex, affects).slice(-1);
   }
 
   /** Returns the fault that stopped `peer` or cut it off for most of the time between its last message and a step. */
@@ -137,7 +137,7 @@ export class FaultEffects {
     return this.#faults.filter((fact) => {
       const { fault, targets, at } = fact;
       if (fault.type !== 'planned' || at.eventIndex > lastIndex || untilOf(fact) <= fromMicros) return false;
-      const { family, cuts } = definitionOf(fact) ?? {};
+      const { family, cuts } = fault.definition ?? {};
       if (!affects(family)) return false;
       if (family !== 'partitions' || to === undefined)
         return targets.length === 0 || nodes.some((node) => targets.includes(node));
@@ -171,12 +171,8 @@ function mayStopLater(fact: FaultFact): boolean {
   return fact.fault.type === 'call-fault' ? fact.fault.action === 'crash-callee' : familyOf(fact) === 'processes';
 }
 
-function definitionOf({ fault }: FaultFact): FaultDefinition | undefined {
-  return fault.type === 'planned' ? (fault.definition ?? findFaultDefinition(fault.plan.kind)) : undefined;
-}
-
-export function familyOf(fact: FaultFact): Family | undefined {
-  return definitionOf(fact)?.family;
+export function familyOf({ fault }: FaultFact): Family | undefined {
+  return fault.type === 'planned' ? fault.definition?.family : undefined;
 }
 
 export function untilOf({ fault }: FaultFact): Micros {

@@ -12,13 +12,16 @@ import type { RunNodes } from '../../model/run-nodes.ts';
 import { factOf, firstLineOf, sessionFactOf } from '../../model/trace-facts.ts';
 import { listExits } from './exits.ts';
 import {
+  callOf,
   END_OF_EVENT,
   isCall,
   isLife,
+  isUncaught,
   withOrder,
   type CallFact,
   type CrashEffect,
   type Fact,
+  type FactsOfRun,
   type FaultFact,
   type LifeFact,
   type Moment,
@@ -26,6 +29,10 @@ import {
   type TextFact,
 } from './facts.ts';
 import { withOwnPlaces } from './own-places.ts';
+import { Steps } from './steps.ts';
+import type { Narration } from '../../model/narration.ts';
+import type { RunModel } from '../../model/run-model.ts';
+import { findReportedValues } from './values.ts';
 
 /** How long after its timeout a blocking call's reply can still arrive. */
 const REPLY_MICROS = SECOND;
@@ -34,11 +41,40 @@ const TIMESTAMP = /\[?(?:\d{4}[-/]\d\d[-/]\d\d[T ])?\d\d:\d\d:\d\d(?:[.,]\d+)?(?
 /** Matches a line that continues the previous one, as in a stack trace. */
 const CONTINUATION = /^(?:\t| {2}|at )/;
 
+/** Collects what a story can choose from. `narration` must end at the violation. */
+export function gatherFacts(model: RunModel, narration: Narration): FactsOfRun {
+  const { timeline, nodes, activity } = model;
+  const { names: nodeNames, blackBoxes } = nodes;
+  const steps = new Steps(model, narration);
+  const facts = listFacts(narration.events, activity, nodes).filter((fact) => addsInformation(fact, steps));
+  const tester = timeline.scenario.extension?.work?.node;
+  const violation = model.violation!;
+  return {
+    facts,
+    steps,
+    activity,
+    violation,
+    values: findReportedValues(violation, nodeNames),
+    nodeNames,
+    blackBoxes,
+    tester,
+  };
+}
+
+/** Whether a fact is worth showing. Datagrams and log lines aren't if `steps` already describes the same activity. */
+function addsInformation(fact: Fact, steps: Steps): boolean {
+  if (callOf(fact)?.isDatagram) return !steps.showsState(fact.node);
+  if (fact.kind !== 'note' && fact.kind !== 'output') return true;
+  const isOperation =
+    steps.isClient(fact.node) && steps.in(fact.at.eventIndex).some((step) => step.sentences.length > 0);
+  return steps.isProcess(fact.node) && (!isOperation || isUncaught(fact));
+}
+
 /** Returns the calls, output, faults, crashes and restarts in the given events, in chronological order. */
 export function listFacts(events: readonly EventLines[], activity: RunActivity, nodes: RunNodes): Fact[] {
   const lastIndex = events.at(-1)?.header.i ?? 0;
   const crashes = activity.crashes.filter(({ eventIndex }) => eventIndex <= lastIndex);
-  const facts = [...listTraceFacts(events, activity, nodes), ...listCrashFacts(events, crashes)];
+  const facts = [...listTraceFacts(events, activity, nodes), ...crashes.flatMap(readCrash)];
   const calls = listCallFacts(events, activity, nodes, facts);
   return linkStatements([...facts, ...calls].sort((a, b) => a.at.order - b.at.order));
 }
@@ -78,20 +114,6 @@ function listTraceFacts(events: readonly EventLines[], activity: RunActivity, no
     }
   }
   return facts;
-}
-
-function listCrashFacts(events: readonly EventLines[], crashes: readonly RunCrash[]): LifeFact[] {
-  const lastIndex = events.at(-1)?.header.i ?? 0;
-  const failsAtBoot = (node: string): boolean =>
-    events.some(({ header: { i: index }, lines }) => {
-      const has = (kind: string): boolean => lines.some((line) => line.kind === kind && line.node === node);
-      return has('boot') && (has('exit') || index === lastIndex) && !lines.some((line) => factOf(line, 'call-fault'));
-    });
-  return crashes.flatMap((crash) => {
-    const isFirst = crash === crashes.find(({ node }) => node === crash.node);
-    // If a program fails to restart, list its surviving files too, because a leftover file could be the cause.
-    return readCrash(crash, isFirst && failsAtBoot(crash.node));
-  });
 }
 
 /** Returns the calls that had started by the last event. `facts` supplies the faults and exits that affect them. */
@@ -191,7 +213,7 @@ function readLine(line: TraceLine, at: Moment, nodes: RunNodes, connections: rea
   return [{ kind: 'fault', at, node, fault, targets: nodes.targetsOf(plan), broken: findBrokenAt(at, connections) }];
 }
 
-export function readCrash({ eventIndex, atMicros, node, files }: RunCrash, listsFiles: boolean): LifeFact[] {
+export function readCrash({ eventIndex, atMicros, node, files }: RunCrash): LifeFact[] {
   const at = { eventIndex, atMicros, order: eventIndex + END_OF_EVENT };
   const changed = files.filter(({ before, after }) => before !== after);
   const entries = changed.filter(({ lostEntry }) => lostEntry !== undefined);
@@ -200,10 +222,6 @@ export function readCrash({ eventIndex, atMicros, node, files }: RunCrash, lists
   const effects: CrashEffect[] = [
     { type: 'lost-write', files: changed.filter(({ lostEntry }) => lostEntry === undefined) },
     { type: 'lost-entry', files: entries },
-    {
-      type: 'kept-files',
-      files: files.filter(({ before, after }) => listsFiles && after !== null && after === before),
-    },
   ];
   return effects.filter((effect) => effect.files.length > 0).map((change) => ({ kind: 'life', at, node, change }));
 }

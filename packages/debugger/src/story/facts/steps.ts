@@ -141,7 +141,7 @@ export class Steps {
   causesOf(step: StepFact): Trail[] {
     const { node, event } = step;
     const { index, accesses } = event;
-    const startsOperation = this.isClient(node) && step.sentences.some(({ startOf }) => startOf !== undefined);
+    const startsOperation = this.isClient(node) && step.sentences.some(({ isStart }) => isStart);
     // A client's earlier operations don't explain a new one.
     if (!this.showsState(node) || (startsOperation && step.isSilent)) return [];
     if (accesses === undefined && this.isClient(node)) return event.header.from ? this.#triggersOf(step) : [];

@@ -20,11 +20,8 @@ const LAST_CALL = 'a program can stop between any two file operations';
 const BROKEN_DISK = 'synced data survives everything, except for faults that damage the disk';
 
 /** Returns the lines for a report's `disk` label, or none if `shown` has no such fault. */
-export function describeDiskRules(
-  shown: readonly Fact[],
-  run: FactsOfRun,
-  hasFiles: (node: string) => boolean,
-): string[] {
+export function describeDiskRules(shown: readonly Fact[], run: FactsOfRun): string[] {
+  const hasFiles = (node: string): boolean => run.steps.isProcess(node);
   const faults = shown.filter(isFault).filter(({ targets }) => targets.some(hasFiles));
   const lives = shown.filter(isLife).filter(({ node }) => hasFiles(node));
   const rules = new Set([...faults.flatMap(explainFault), ...lives.flatMap((life) => explainLoss(life, run))]);

@@ -7,7 +7,16 @@ import { describeDamage, describeFileCall, joinWrites } from '@barksim/sim-core/
 import type { Narration } from '../../model/narration.ts';
 import { factOf } from '../../model/trace-facts.ts';
 import { isWrite } from '../facts/accesses.ts';
-import { END_OF_EVENT, hasFailed, isFault, isLife, isNetworkCall, type Fact, type Moment } from '../facts/facts.ts';
+import {
+  END_OF_EVENT,
+  hasFailed,
+  isFault,
+  isLife,
+  isNetworkCall,
+  type Fact,
+  type FactsOfRun,
+  type Moment,
+} from '../facts/facts.ts';
 import { sends } from '../facts/values.ts';
 import type { OrderedLine } from '../sentences/call-lines.ts';
 
@@ -25,12 +34,7 @@ interface TimedCall {
  * Follows the last request in the story (`shown`) that has written one of the violation's `values`. Returns no lines
  * unless the server restarted afterwards, because only then can its files explain anything.
  */
-export function describeFileLife(
-  shown: readonly Fact[],
-  facts: readonly Fact[],
-  values: readonly string[],
-  { events }: Narration,
-): OrderedLine[] {
+export function describeFileLife(shown: readonly Fact[], { facts, values, steps }: FactsOfRun): OrderedLine[] {
   const writes = facts
     .filter(isNetworkCall)
     .filter((fact) => shown.includes(fact) && isWrite(fact) && !hasFailed(fact));
@@ -40,7 +44,7 @@ export function describeFileLife(
   const restarts = facts.filter((fact) => isLife(fact) && fact.node === node && fact.change.type === 'restart');
   if (!restarts.some(({ at }) => at.order > end.order)) return [];
 
-  const all = listFileCalls(events, node).filter(({ at }) => at.eventIndex >= arrival.eventIndex);
+  const all = listFileCalls(steps.narration.events, node).filter(({ at }) => at.eventIndex >= arrival.eventIndex);
   const during = all.filter(({ at }) => at.eventIndex <= end.eventIndex);
   const first = toLines(node, `file operations during #${arrival.eventIndex}`, during, end.atMicros);
   const later = all.slice(during.length);

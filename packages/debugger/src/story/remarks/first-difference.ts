@@ -6,7 +6,15 @@ import type { RunCall } from '../../model/run-activity.ts';
 import type { EventSentence } from '../../model/run-event.ts';
 import { UUID } from '../../rendering/short-values.ts';
 import { excerpt } from '../facts/excerpts.ts';
-import { FREE_ORIGINS, isNetworkCall, ownPlaceOf, placeOf, type CallFact, type Fact } from '../facts/facts.ts';
+import {
+  FREE_ORIGINS,
+  isNetworkCall,
+  ownPlaceOf,
+  placeOf,
+  type CallFact,
+  type Fact,
+  type FactsOfRun,
+} from '../facts/facts.ts';
 import { withOwnPlaces } from '../facts/own-places.ts';
 import { valuesIn } from '../facts/values.ts';
 import { describeReply, describeRequest } from '../sentences/call-lines.ts';
@@ -106,9 +114,8 @@ function compare(
 
 /** Describes the first request that is sent only in the fault-free run and mentions one of `values`, such as an id. */
 export function describeOmission(
-  facts: readonly Fact[],
+  { facts, values }: FactsOfRun,
   healthy: readonly RunCall[],
-  values: readonly string[],
 ): EventSentence | undefined {
   const normalize = normalizerOf(facts, healthy);
   const made = new Set(facts.filter(isNetworkCall).map(({ call }) => normalize(call.title)));

@@ -2,7 +2,7 @@
 import { formatMicros, SECOND, type Micros } from '@barksim/sim-core';
 import type { EventMoment, RunActivity, RunCall, RunConnection } from '../../model/run-activity.ts';
 import type { EventSentence } from '../../model/run-event.ts';
-import { ownPlaceOf, placeOf } from '../facts/facts.ts';
+import { ownPlaceOf, placeOf, type FactsOfRun } from '../facts/facts.ts';
 import { describeRequest } from '../sentences/call-lines.ts';
 
 const MAX_LINES = 2;
@@ -18,24 +18,17 @@ export interface Loss {
   readonly undelivered: RunCall | undefined;
 }
 
-/** Returns the latest lost connections that a running process still hasn't replaced by `endMicros`. */
-export function findLastLosses(activity: RunActivity, endMicros: Micros): Loss[] {
-  const { holdings = {} } = activity;
-  const losses = findLosses(activity, endMicros, ({ node, id }) =>
-    (holdings[node] ?? []).some(({ kind, connections }) => kind === 'lost connection' && connections?.includes(id)),
-  );
+/** Returns the latest lost connections that a running process still hasn't replaced when the run ends. */
+export function findLastLosses({ activity, steps }: FactsOfRun): Loss[] {
+  const losses = findLosses(activity, steps.model.timeline.endMicros);
   losses.sort((a, b) => a.at.eventIndex - b.at.eventIndex);
   const lastOfPairs = new Map(losses.map((loss) => [`${loss.connection.node} ${loss.connection.target}`, loss]));
   return [...lastOfPairs.values()].slice(-MAX_LINES);
 }
 
 /** Returns a story line for each lost connection. */
-export function describeLostConnections(
-  losses: readonly Loss[],
-  { connections = [] }: RunActivity,
-  { violationIndex, endMicros }: { readonly violationIndex: number; readonly endMicros: Micros },
-  wanted: readonly string[],
-): EventSentence[] {
+export function describeLostConnections(losses: readonly Loss[], run: FactsOfRun): EventSentence[] {
+  const { connections = [] } = run.activity;
   return losses.map((loss) => {
     const { node, target } = loss.connection;
     const tries = connections.filter(
@@ -48,32 +41,25 @@ export function describeLostConnections(
         : `had failed to reconnect to ${target} ${tries === 1 ? 'once' : `${tries} times`}`;
     const place = ownPlaceOf(loss.lastCall);
     return {
-      text: `${describeLoss(loss, violationIndex, wanted)}. As of ${formatMicros(endMicros)}, ${node} ${sequel}`,
+      text: `${describeLoss(loss, run)}. As of ${formatMicros(run.steps.model.timeline.endMicros)}, ${node} ${sequel}`,
       ...(place && { mentions: [place] }),
     };
   });
 }
 
-/** Returns the last call on each connection that may have been lost, even if the process no longer has it open. */
-export function listLastCalls(activity: RunActivity, endMicros: Micros): RunCall[] {
-  return findLosses(activity, endMicros, () => true).map(({ lastCall }) => lastCall);
-}
-
-/** Finds lost connections. `isAbandoned` tests whether a process still holds a connection whose peer is gone. */
-function findLosses(
-  { connections = [], calls }: RunActivity,
-  endMicros: Micros,
-  isAbandoned: (connection: RunConnection) => boolean,
-): Loss[] {
+function findLosses({ connections = [], calls, holdings = {} }: RunActivity, endMicros: Micros): Loss[] {
   const callsById = new Map(calls.map((call) => [call.id, call]));
   return connections.flatMap((connection): Loss[] => {
-    const { node, target, processEnds } = connection;
+    const { id, node, target, processEnds } = connection;
     const own = connection.calls.map((call) => callsById.get(call)!);
     const sent = own.filter(({ isPushed }) => isPushed !== true);
     const lastCall = sent.at(-1);
     if (lastCall === undefined || (processEnds?.client?.atMicros ?? Infinity) < endMicros) return [];
     const undelivered = sent.find(({ arrival }) => arrival === undefined);
-    const at = undelivered?.start ?? breakOf(connection, lastCall) ?? (isAbandoned(connection) && lastCall.start);
+    const isAbandoned = holdings[node]?.some(
+      (held) => held.kind === 'lost connection' && held.connections?.includes(id),
+    );
+    const at = undelivered?.start ?? breakOf(connection, lastCall) ?? (isAbandoned === true && lastCall.start);
     if (at === false || endMicros - at.atMicros < RECONNECT_MICROS) return [];
     const isLater = (moment: EventMoment | undefined): boolean => (moment?.eventIndex ?? 0) > at.eventIndex;
     const isReplaced = connections.some(
@@ -102,20 +88,16 @@ function breakOf({ end, processEnds }: RunConnection, lastCall: RunCall): EventM
 }
 
 /** Describes a lost connection. It may mention events after the violation, since a run can continue past that. */
-function describeLoss(
-  { connection, lastCall, undelivered }: Loss,
-  violationIndex: number,
-  wanted: readonly string[],
-): string {
+function describeLoss({ connection, lastCall, undelivered }: Loss, { violation, values }: FactsOfRun): string {
   const { node, target, end } = connection;
   const silence = undelivered ? `, and calls stopped arriving at ${formatMicros(undelivered.start.atMicros)}` : '';
   const last =
-    lastCall.start.eventIndex > violationIndex ? 'Its last call came after the violation,' : 'Its last call was';
+    lastCall.start.eventIndex > violation.eventIndex ? 'Its last call came after the violation,' : 'Its last call was';
   const closing = end?.cause === undefined ? `${node} closed the connection` : `It ended with ${end.cause}`;
   const ending = end === undefined ? `${node} kept the connection open` : `${closing} at ${formatMicros(end.atMicros)}`;
   return [
     `A connection from ${node} to ${target} was lost${silence}`,
-    `${last} at ${formatMicros(lastCall.start.atMicros)}: ${describeRequest(lastCall, wanted)}${placeOf(lastCall)}`,
+    `${last} at ${formatMicros(lastCall.start.atMicros)}: ${describeRequest(lastCall, values)}${placeOf(lastCall)}`,
     ending,
   ].join('. ');
 }

@@ -1,10 +1,10 @@
 /** Describes the nodes involved in a hang or leak: how far each handler got, and which resources are still open. */
 import { SECOND, type Holding, type ReportedViolation } from '@barksim/sim-core';
-import type { RunActivity, RunCall, RunConnection } from '../../model/run-activity.ts';
+import type { RunActivity, RunCall } from '../../model/run-activity.ts';
 import type { EventSentence } from '../../model/run-event.ts';
-import { isNamedBy } from '../../model/trace-facts.ts';
-import { isCall, ownPlaceOf, type CallFact, type Fact } from '../facts/facts.ts';
+import { isCall, ownPlaceOf, type FactsOfRun } from '../facts/facts.ts';
 import type { Difference } from './first-difference.ts';
+import { findUnanswered, type Symptoms } from '../chain/symptoms.ts';
 
 const MAX_NODES = 2;
 const MAX_HOLDINGS = 3;
@@ -15,26 +15,6 @@ const MAX_HOLDINGS = 3;
 const HANG_MICROS = 0.9 * SECOND;
 /** The built-in rules for hangs and leaks. */
 const ABOUT_HOLDINGS = /^process\/(?:calls-end|answers|no-leak|retries-subside)$/;
-
-export interface Symptoms {
-  readonly violation: ReportedViolation;
-  readonly facts: readonly Fact[];
-  /** The calls that are still waiting, and the calls that triggered the violation. */
-  readonly ending: readonly CallFact[];
-  readonly difference: Difference | undefined;
-}
-
-/** Returns the calls that are still pending at the violation, although their server got them and hasn't crashed. */
-export function findUnanswered({ violation, facts, ending }: Symptoms): CallFact[] {
-  const lives = facts.filter(({ kind, at }) => kind === 'life' && at.eventIndex < violation.eventIndex);
-  return ending.filter(({ arrival, end, call, isIdle }) => {
-    if (isIdle || arrival === undefined || arrival.eventIndex === violation.eventIndex) return false;
-    // A stream may stay open on purpose.
-    const isStream = call.partialReply !== undefined && !isNamedBy(violation, call);
-    const hasReply = end === undefined ? isStream : call.end!.reply !== undefined;
-    return !hasReply && !lives.some(({ node, at }) => node === call.target && at.order > arrival.order);
-  });
-}
 
 /** Describes the line that a request's handler reached, and its nearest caller in another file. */
 export function describeHandler({ handlerPlaces = [] }: RunCall): EventSentence | undefined {
@@ -49,14 +29,12 @@ export function describeHandler({ handlerPlaces = [] }: RunCall): EventSentence 
 }
 
 /** Returns a line for each node that is stuck, or none if the violation is neither a hang nor a leak. */
-export function describeHoldings(
-  symptoms: Symptoms,
-  { holdings = {}, connections = [] }: RunActivity,
-): EventSentence[] {
-  const nodes = new Set(findStuckNodes(symptoms, holdings).filter((node) => Object.hasOwn(holdings, node)));
+export function describeHoldings(symptoms: Symptoms, difference: Difference | undefined): EventSentence[] {
+  const { holdings = {} } = symptoms.activity;
+  const nodes = new Set(findStuckNodes(symptoms, difference).filter((node) => Object.hasOwn(holdings, node)));
   return [...nodes].slice(0, MAX_NODES).map((node) => {
     const held = holdings[node]!.filter(({ kind }) => kind !== 'task');
-    const shown = held.slice(0, MAX_HOLDINGS).map((holding) => describeHolding(holding, connections, symptoms.facts));
+    const shown = held.slice(0, MAX_HOLDINGS).map((holding) => describeHolding(holding, symptoms));
     const parts = [
       ...shown.map(({ text }) => text),
       ...(held.length > shown.length ? [`${held.length - shown.length} more`] : []),
@@ -70,12 +48,8 @@ export function describeHoldings(
 }
 
 /** Describes an open resource. For connections, adds the lines that last used them and might have leaked them. */
-function describeHolding(
-  holding: Holding,
-  connections: readonly RunConnection[],
-  facts: readonly Fact[],
-): EventSentence {
-  const places = connections
+function describeHolding(holding: Holding, { activity, facts }: FactsOfRun): EventSentence {
+  const places = (activity.connections ?? [])
     .filter(({ id }) => holding.connections?.includes(id))
     .flatMap(({ calls }) => {
       const ids = new Set(calls);
@@ -97,8 +71,8 @@ export function describeOpenStep({ nodes }: ReportedViolation, { holdings = {} }
   );
 }
 
-function findStuckNodes(symptoms: Symptoms, holdings: NonNullable<RunActivity['holdings']>): string[] {
-  const { violation, facts, ending, difference } = symptoms;
+function findStuckNodes(symptoms: Symptoms, difference: Difference | undefined): string[] {
+  const { violation, facts, ending } = symptoms;
   if (violation.property.startsWith('process/'))
     return ABOUT_HOLDINGS.test(violation.property) ? [...violation.nodes] : [];
   if (ending.length > 0 || violation.nodes.length > 0)
@@ -106,9 +80,8 @@ function findStuckNodes(symptoms: Symptoms, holdings: NonNullable<RunActivity['h
       .filter(({ arrival, end }) => (end ?? violation).atMicros - arrival!.atMicros >= HANG_MICROS)
       .map(({ call }) => call.target);
   // No call leads to the violation, so look for nodes that are waiting on a lost connection or have gone silent.
-  const waiting = Object.keys(holdings).filter((node) =>
-    holdings[node]!.some(({ kind }) => kind === 'lost connection'),
-  );
+  const holdings = Object.entries(symptoms.activity.holdings ?? {});
+  const waiting = holdings.flatMap(([node, held]) => (held.some(({ kind }) => kind === 'lost connection') ? node : []));
   const { omittedBy, atMicros = 0 } = difference ?? {};
   const actsLater = facts.some(({ node, at }) => node === omittedBy && at.atMicros >= atMicros);
   return omittedBy === undefined || actsLater ? waiting : [...waiting, omittedBy];

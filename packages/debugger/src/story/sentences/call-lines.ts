@@ -1,10 +1,10 @@
 /** Describes a call on one line, or on two or three if other story events happen while it is in progress. */
-import { formatMicros, type Micros, type SourcePlace } from '@barksim/sim-core';
+import { formatMicros, type Micros } from '@barksim/sim-core';
 import { describeTarget } from '../../model/call-sentences.ts';
 import type { RunCall } from '../../model/run-activity.ts';
 import type { EventSentence } from '../../model/run-event.ts';
 import { excerpt, excerptScriptCall } from '../facts/excerpts.ts';
-import { ownPlaceOf, placeOf, SLOW_MICROS, type CallFact, type Moment } from '../facts/facts.ts';
+import { ownPlaceOf, placeOf, SLOW_MICROS, type CallFact, type FactsOfRun, type Moment } from '../facts/facts.ts';
 
 export interface OrderedLine extends EventSentence {
   readonly at: Moment;
@@ -18,19 +18,16 @@ const SHORT_BODY_WIDTH = 32;
 export interface CallContext {
   /** When the call first appears in the story. */
   readonly at: Moment;
-  /** The words to keep when a request or reply body is truncated. */
-  readonly wanted: readonly string[];
   readonly remarks: readonly string[];
-  readonly resultRemarks: readonly string[];
-  /** The source lines that the text in `remarks` refers to. */
-  readonly mentions: readonly SourcePlace[];
-  readonly endMicros: Micros;
+  readonly resultRemarks: readonly EventSentence[];
   /** Whether the report shows another event between these times. If so, the call is split across several lines. */
   isInterrupted(from: Moment, to: Moment): boolean;
 }
 
-export function callLines(fact: CallFact, context: CallContext): OrderedLine[] {
-  const { at, wanted, remarks, resultRemarks, endMicros, isInterrupted } = context;
+/** Long bodies are truncated, but keep the values that the violation mentions. */
+export function callLines(fact: CallFact, run: FactsOfRun, context: CallContext): OrderedLine[] {
+  const { values: wanted, violation } = run;
+  const { at, remarks, resultRemarks, isInterrupted } = context;
   const { call, arrival, end } = fact;
   const { node, target } = call;
   const request = describeRequest(call, wanted) + placeOf(call);
@@ -44,7 +41,7 @@ export function callLines(fact: CallFact, context: CallContext): OrderedLine[] {
     remarks: notes,
     call: call.id,
     place: ownPlaceOf(call),
-    mentions: context.mentions,
+    mentions: resultRemarks.flatMap(({ mentions = [] }) => mentions),
     abbreviations: abbreviations.filter(({ long, short }) => long !== short && text.includes(long)),
   });
   if (call.isPushed === true) return [lineOf(at, request, remarks)];
@@ -57,13 +54,13 @@ export function callLines(fact: CallFact, context: CallContext): OrderedLine[] {
       lines.push(lineOf(arrival, `${describeTarget(call)} receives ${name} from ${node}, ${late}`));
     else if (arrival.atMicros - at.atMicros >= SLOW_MICROS) ofRequest.push(`arrives ${late}`);
   }
-  const tookMicros = (end?.atMicros ?? endMicros) - fact.at.atMicros;
+  const tookMicros = (end ?? violation).atMicros - fact.at.atMicros;
   const result = end === undefined ? describeWait(fact, tookMicros) : describeReply(call, wanted);
   const isUndelivered = arrival === undefined && (end === undefined || call.end!.isFailed) && !call.file;
   const ofResult = [
     ...(end !== undefined && tookMicros >= SLOW_MICROS ? [`after ${describeDuration(tookMicros)}`] : []),
     ...(isUndelivered && result !== '' && result !== 'ECONNREFUSED' ? [`not delivered to ${target}`] : []),
-    ...resultRemarks,
+    ...resultRemarks.map(({ text }) => text),
   ];
   const isApart =
     end !== undefined &&

@@ -1,5 +1,5 @@
 /** Describes faults, crashes, exits and restarts. */
-import { describeSurvivors, findFaultDefinition, formatMicros, type Fault } from '@barksim/sim-core';
+import { describeSurvivors, formatMicros, textAt, type Fault, type FaultDefinition } from '@barksim/sim-core';
 import { callFaultInWords, faultInWords } from '../../model/describe-event.ts';
 import type { CrashedFile } from '../../model/run-activity.ts';
 import type { EventSentence } from '../../model/run-event.ts';
@@ -8,12 +8,10 @@ import { describeEntryChange, nameOf } from '../../rendering/file-text.ts';
 import { describeLostWrites } from '../../rendering/lost-writes.ts';
 import { describeProgramEnd } from '../../rendering/trace-lines.ts';
 import { listNames } from '../../rendering/values.ts';
-import { excerpt, excerptChange } from '../facts/excerpts.ts';
-import { describeExit } from '../facts/exits.ts';
+import { excerptChange } from '../facts/excerpts.ts';
 import type { CrashEffect, FaultFact, LifeFact } from '../facts/facts.ts';
 
 const MAX_CONTENTS = 3;
-const KEPT_WIDTH = 30;
 const MAX_NAMES = 8;
 const MAX_ENTRY_CHANGES = 3;
 
@@ -42,7 +40,7 @@ export function describePlanned(
   fault: Fault,
   targets: readonly string[],
   nodeNames: readonly string[],
-  definition = findFaultDefinition(fault.kind),
+  definition: FaultDefinition | undefined,
 ): EventSentence {
   const verbs = OUTAGES[fault.kind];
   const end = 'until' in fault && fault.until !== undefined ? formatMicros(fault.until) : 'the end';
@@ -79,8 +77,12 @@ export function lifeSentence({ node, change }: Pick<LifeFact, 'node' | 'change'>
   switch (change.type) {
     case 'restart':
       return { text: `${node} restarts` };
-    case 'own-exit':
-      return describeExit(change);
+    case 'own-exit': {
+      const { code, reason, place, others } = change;
+      const because = reason === undefined ? '' : ` because ${textAt(reason, place)}`;
+      const remarks = others.length === 0 ? [] : [`followed by ${others.join(', ')}`];
+      return { node, text: `${node} exits with code ${code}${because}`, remarks, ...(place && { mentions: [place] }) };
+    }
     case 'exit':
     case 'disk-error':
       return { text: `${node} ${describeProgramEnd(change)}` };
@@ -95,13 +97,6 @@ export function lifeSentence({ node, change }: Pick<LifeFact, 'node' | 'change'>
         text: `${node} loses ${lost}, because the directory was not synced: ${listChanges(change)}`,
         isLostWrite: true,
       };
-    }
-    case 'kept-files': {
-      const named = change.files
-        .slice(0, 2 * MAX_CONTENTS)
-        .map(({ path, after }) => `${nameOf(path)} with ${quote(excerpt(after!, KEPT_WIDTH))}`);
-      const more = change.files.length > named.length ? '; and more' : '';
-      return { text: `${node} leaves these files on disk: ${named.join('; ')}${more}` };
     }
   }
 }

@@ -4,7 +4,7 @@ import { withRemark, type EventSentence } from '../../model/run-event.ts';
 import { byImportance } from '../../model/short-sentences.ts';
 import { ownState } from '../../model/state-fields.ts';
 import { describeValue } from '../../rendering/short-values.ts';
-import { followedBy, type StepFact, type Trail } from '../facts/facts.ts';
+import type { StepFact, Trail } from '../facts/facts.ts';
 import type { Steps } from '../facts/steps.ts';
 import type { OrderedLine } from './call-lines.ts';
 
@@ -56,7 +56,7 @@ function describeStep(step: StepFact, trails: readonly Trail[], steps: Steps): r
   const [first, ...rest] = sentences.filter(({ isPlain }) => isPlain !== true);
   if (first !== undefined) {
     // Don't list sent messages if a narrator chose what to mention, or if an operation already implies its request.
-    const isSaid = first.isNarrated === true || sentences.some(({ startOf }) => startOf !== undefined);
+    const isSaid = first.isNarrated === true || sentences.some(({ isStart }) => isStart);
     const notable = delivered.filter(({ line }) => !isSaid && !steps.model.nodes.isRoutine(line));
     const sends = list('sends', notable);
     const abbreviations = [...sends, ...missing];
@@ -70,7 +70,7 @@ function describeStep(step: StepFact, trails: readonly Trail[], steps: Steps): r
     header,
     sent: delivered.map(({ line }) => line),
     diskWrites: accesses?.diskWrites,
-    followed: followedBy(trails),
+    followed: trails.map(({ path }) => path).filter((path) => path !== undefined),
   });
   const { text, abbreviations = [] } = ending.mask(handling);
   return [{ node, text, remarks, abbreviations: [...missing, ...abbreviations] }];

@@ -2,7 +2,7 @@
 import { addToGroup } from '@barksim/checkers/internal';
 import { counted, describeCallFault, formatDuration, formatMicros, MILLISECOND, textAt } from '@barksim/sim-core';
 import { describeSessionFact, nameSession } from '@barksim/wire';
-import { type EventSentence } from '../../model/run-event.ts';
+import type { EventSentence } from '../../model/run-event.ts';
 import { firstLineOf, queriedNamesOf, startOfRace } from '../../model/trace-facts.ts';
 import { tablesOf } from '../facts/accesses.ts';
 import { excerpt } from '../facts/excerpts.ts';
@@ -37,16 +37,13 @@ const BRIEF_MICROS = 20 * MILLISECOND;
 
 export class StoryWriter {
   readonly #run: FactsOfRun;
-  /** The words to keep when a request or reply body is truncated. */
-  readonly #wanted: readonly string[];
   /** Maps each call, fault or log line to the ordered list of all its occurrences. */
   readonly #repeats: ReadonlyMap<Fact, readonly Fact[]>;
-  readonly #marks = new Map<Fact, Moment>();
+  #mark: { readonly fact: Fact; readonly at: Moment } | undefined;
   readonly #remarks = new Map<Fact, EventSentence[]>();
 
-  constructor(run: FactsOfRun, wanted: readonly string[]) {
+  constructor(run: FactsOfRun) {
     this.#run = run;
-    this.#wanted = wanted;
     this.#repeats = groupRepeats(run.facts.toSorted((a, b) => this.#whenOf(a).order - this.#whenOf(b).order));
   }
 
@@ -62,11 +59,11 @@ export class StoryWriter {
   mark(fact: Fact, eventIndex: number): void {
     const { start, arrival } = callOf(fact) ?? {};
     const moment = [start, arrival].find((each) => each?.eventIndex === eventIndex);
-    this.#marks.set(fact, moment === undefined || fact.at.eventIndex === eventIndex ? fact.at : withOrder(moment));
+    this.#mark = { fact, at: moment === undefined || fact.at.eventIndex === eventIndex ? fact.at : withOrder(moment) };
   }
 
   #whenOf(fact: Fact): Moment {
-    return this.#marks.get(fact) ?? momentOf(fact);
+    return fact === this.#mark?.fact ? this.#mark.at : momentOf(fact);
   }
 
   /** Returns the story lines for `chosen`. Handler calls are formatted by the `stepLines` callback. */
@@ -77,7 +74,7 @@ export class StoryWriter {
       const start = isFault(fact)
         ? sorted.slice(0, place).findLastIndex((other) => !isFault(other)) + 1
         : Math.max(0, place - 1);
-      return this.#marks.has(fact) || !sorted.slice(start, place).some((other) => this.#isSame(fact, other));
+      return fact === this.#mark?.fact || !sorted.slice(start, place).some((other) => this.#isSame(fact, other));
     });
     const linesOf = (fact: Fact): OrderedLine[] => {
       if (fact.kind === 'step') return stepLines(fact);
@@ -103,19 +100,12 @@ export class StoryWriter {
           const matters = isPushed || isAtTarget || other.kind === 'statement' || other.kind === 'fault';
           return matters || overtakes || to.atMicros - from.atMicros > BRIEF_MICROS;
         });
-      return callLines(fact, {
-        at: this.#whenOf(fact),
-        mentions: (this.#remarks.get(fact) ?? []).flatMap(({ mentions = [] }) => mentions),
-        wanted: this.#wanted,
-        remarks,
-        resultRemarks: this.#remarksOf(fact),
-        endMicros: this.#run.violation.atMicros,
-        isInterrupted,
-      });
+      const resultRemarks = this.#remarks.get(fact) ?? [];
+      return callLines(fact, this.#run, { at: this.#whenOf(fact), remarks, resultRemarks, isInterrupted });
     };
     return shown.flatMap((fact) =>
       linesOf(fact).map((line, at) =>
-        (at === 0 || fact.kind === 'step') && this.#marks.has(fact) ? { ...line, isMarked: true } : line,
+        (at === 0 || fact.kind === 'step') && fact === this.#mark?.fact ? { ...line, isMarked: true } : line,
       ),
     );
   }

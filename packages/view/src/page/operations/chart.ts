@@ -18,14 +18,15 @@ const MAX_BARS = 40;
 
 export function listBars({ operations, phases, nodeNames }: RunOverview): OperationBar[] {
   return operations.map((operation) => {
-    const { client, call, start, outcome, result } = operation;
+    const { client, name, start, outcome, result } = operation;
+    const call = name === undefined ? operation.call : `${name}: ${operation.call}`;
     const end =
       operation.end ??
       phases[nodeNames.indexOf(client)]!.find(({ kind, since }) => kind === 'down' && since >= start)?.since ??
       Infinity;
     const label = outcome === 'open' ? call : `${call} → ${outcome === 'ok' ? (result ?? outcome) : outcome}`;
     // An operation can start in the same event that ends the previous one, and it can also end immediately.
-    return { ...operation, label, from: start + 0.25, to: Math.max(start + 0.5, end) };
+    return { ...operation, call, label, from: start + 0.25, to: Math.max(start + 0.5, end) };
   });
 }
 
