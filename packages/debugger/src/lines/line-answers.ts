@@ -2,7 +2,7 @@
 import type { Focus } from '@barksim/sim-core';
 import { maskAt } from '../rendering/paths.ts';
 import type { Arrival, Position } from './line-protocol.ts';
-import { INTERPOLATION, LineBreakpoints, type LoggedRun } from './line-breakpoints.ts';
+import { INTERPOLATION, LineBreakpoints } from './line-breakpoints.ts';
 import {
   LineError,
   type BreakpointRequest,
@@ -21,6 +21,7 @@ import { EvaluationError, type Pause } from './pause.ts';
 import type { StopLog } from './stop-log.ts';
 import { detailsOf, hasParts, partsOf, textOf, typeOf, type MaskText } from './values.ts';
 import { lastNameIn, learnSecretsOfFrame, maskFor } from './variable-masks.ts';
+import type { LoggedRun } from './replayer.ts';
 
 /** A request in progress. It yields the index of an executed statement, and resumes once the run is paused there. */
 export type Answer<Result> = Generator<number, Result, any>;
@@ -252,7 +253,9 @@ export class LineAnswers {
     try {
       return pause.evaluate(depth, expression, names, true);
     } catch (error) {
-      if (!(error instanceof EvaluationError && error.hasSideEffects && this.#run.isIsolated)) throw error;
+      // State machines' replays aren't isolated, because they share modules and checkpoints.
+      const isIsolated = pause.world.nodes.every(({ nodeKind }) => !nodeKind.canCheckpoint);
+      if (!(error instanceof EvaluationError && error.hasSideEffects && isIsolated)) throw error;
       return pause.evaluate(depth, expression, names, false);
     }
   }

@@ -6,19 +6,10 @@ import vm from 'node:vm';
 import { groupBy } from '@barksim/checkers/internal';
 import { didYouMean } from '@barksim/sim-core';
 import type { BreakpointRequest, LineBreakpoint } from './line-types.ts';
-import type { StopLog } from './stop-log.ts';
-import type { StopTracker } from './stop-tracker.ts';
+import type { LoggedRun } from './replayer.ts';
 
 /** Matches an `{expression}` placeholder in a logpoint message. */
 export const INTERPOLATION = /\{((?:[^{}]|\{[^{}]*\})+)\}/g;
-
-export interface LoggedRun {
-  readonly stopLog: StopLog;
-  readonly tracker: StopTracker;
-  readonly nodes: readonly string[];
-  /** Whether replays are isolated from each other. State machines aren't: they share modules and checkpoints. */
-  readonly isIsolated: boolean;
-}
 
 export class LineBreakpoints {
   readonly #run: LoggedRun;
@@ -95,7 +86,7 @@ export class LineBreakpoints {
   }
 
   #checkNodes(names: readonly string[]): string | undefined {
-    const { nodes } = this.#run;
+    const { names: nodes } = this.#run.nodes;
     const unknown = names.find((node) => !nodes.includes(node));
     if (unknown === undefined) return undefined;
     return `unknown node '${unknown}'${didYouMean(unknown, nodes) || `: expected ${nodes.join(', ')}`}`;

@@ -9,6 +9,15 @@ import { Pause, type Inspector } from './pause.ts';
 import { EVENTS_AT_ONCE } from './stop-logger.ts';
 import type { StopLog } from './stop-log.ts';
 import type { StopTracker } from './stop-tracker.ts';
+import type { RunNodes } from '../model/run-nodes.ts';
+
+export interface LoggedRun {
+  readonly timeline: Timeline;
+  readonly stopLog: StopLog;
+  readonly tracker: StopTracker;
+  readonly inspector: Inspector;
+  readonly nodes: RunNodes;
+}
 
 export interface ReplayClient {
   /** Called while paused. Returns the index of the next statement to pause at, or undefined to end the replay. */
@@ -17,18 +26,15 @@ export interface ReplayClient {
   onEvent(event: number, lastEvent: number): void;
 }
 
-interface Replay {
-  readonly timeline: Timeline;
-  readonly stopLog: StopLog;
-  readonly tracker: StopTracker;
-  readonly inspector: Inspector;
-}
-
 /**
  * Replays the run, pausing at statement `first` and then wherever `client` asks. Returns when the client is done or
  * needs a new replay, for example to go back to an earlier statement.
  */
-export function replayTo({ timeline, stopLog, tracker, inspector }: Replay, first: number, client: ReplayClient): void {
+export function replayTo(
+  { timeline, stopLog, tracker, inspector }: LoggedRun,
+  first: number,
+  client: ReplayClient,
+): void {
   const eventOf = (stop: number): number => stopLog.eventOf(stop);
   let wanted: number | undefined = first;
   let world: World | undefined;

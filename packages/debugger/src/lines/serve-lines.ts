@@ -16,6 +16,7 @@ import { Inspector, type Pause } from './pause.ts';
 import { StopLogger } from './stop-logger.ts';
 import { replayTo, type ReplayClient } from './replayer.ts';
 import type { StopTracker } from './stop-tracker.ts';
+import { RunNodes } from '../model/run-nodes.ts';
 
 // Keep the originals, because a run patches these functions.
 const { wait, load } = Atomics;
@@ -70,12 +71,9 @@ class LineServer implements ReplayClient {
     // Canceling a request doesn't interrupt indexing, because the next request needs the index too.
     const onEvent = (event: number): void => this.report({ phase: 'indexing', event, lastEvent });
     const stopLog = new StopLogger(tracker).run(timeline, onEvent);
-    const world = timeline.worldAt(0);
-    const nodes = world.nodes.map(({ name }) => name);
-    const isIsolated = world.nodes.every(({ nodeKind }) => !nodeKind.canCheckpoint);
-    world.dispose();
-    this.#answers = new LineAnswers({ stopLog, tracker, nodes, isIsolated });
-    const run = { timeline, stopLog, tracker, inspector: new Inspector() };
+    const nodes = new RunNodes(scenario, timeline.plan, timeline.bug);
+    const run = { timeline, stopLog, tracker, nodes, inspector: new Inspector() };
+    this.#answers = new LineAnswers(run);
     for (let wanted = this.#work(); wanted !== undefined; wanted = this.#work()) {
       try {
         replayTo(run, wanted, this);

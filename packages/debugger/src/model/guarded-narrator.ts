@@ -1,7 +1,7 @@
 /** Keeps a bug in a narrator, the protocol's code for describing events, from breaking a text or HTML report. */
 import { textAt, type Narrator, type Sentence } from '@barksim/sim-core';
 import { describeValue } from '../rendering/short-values.ts';
-import { placeOfException } from './event-focus.ts';
+import { placeOfException } from './trace-facts.ts';
 
 type Result = readonly [expected: string, isValid: (result: any) => boolean];
 

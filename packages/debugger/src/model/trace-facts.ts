@@ -1,6 +1,15 @@
 /** Reads facts, the structured data attached to trace lines and violations, so that nothing has to parse text. */
-import type { EngineFact, EventLines, Micros, OperationId, ReportedViolation, TraceFact } from '@barksim/sim-core';
+import type {
+  EngineFact,
+  EventLines,
+  Micros,
+  OperationId,
+  ReportedViolation,
+  SourcePlace,
+  TraceFact,
+} from '@barksim/sim-core';
 import type { CallSubject, QuerySubject, SessionFact, SessionSubject, SqlSession } from '@barksim/wire';
+import { findBuiltInSource, listFrames } from '@barksim/sim-core/built-in-sources';
 import type { RunCall } from './run-activity.ts';
 
 /** The kinds of structured trace data that the debugger understands. It ignores all others. */
@@ -104,4 +113,14 @@ export function isProblemOf(seen: string, problem: string | undefined): boolean 
 
 export function firstLineOf(text: string): string {
   return text.split('\n', 1)[0]!;
+}
+
+/** Returns the innermost stack frame in user code or in a built-in node. Always undefined in a browser. */
+export function placeOfException(exception: unknown): SourcePlace | undefined {
+  for (const { file, line, isUserCode } of listFrames(exception)) {
+    const path = process.getBuiltinModule('node:path');
+    const own = isUserCode ? file : findBuiltInSource(file);
+    if (own !== undefined) return { file: path.relative('', own).replaceAll(path.sep, '/'), line };
+  }
+  return undefined;
 }

@@ -7,7 +7,6 @@ import {
   type Scenario,
   type Story,
 } from '@barksim/sim-core';
-import { focusOn } from '../model/event-focus.ts';
 import type { Narration } from '../model/narration.ts';
 import { inWords, type PlacedSentence, type TracedEvent } from '../model/run-event.ts';
 import type { RunModel } from '../model/run-model.ts';
@@ -115,7 +114,7 @@ export function buildStory(model: RunModel, options: StoryOptions = {}): BuiltSt
   const { steps, values } = run;
   const isShrunk = foundIn !== undefined;
   const composed = composeStory({ ...run, isShrunk, healthyCalls: findComparedCalls(run, isShrunk) });
-  const { lines: written, overlap, disk, focus } = withException(composed, violation);
+  const { lines: written, overlap, disk, focus } = withException(composed, model);
   // Narrating the states may have revealed secrets that weren't known when the trace was recorded.
   const lines = written.map((line) => ({
     ...line,
@@ -151,7 +150,7 @@ export function buildStory(model: RunModel, options: StoryOptions = {}): BuiltSt
     ...(overlap && { overlap }),
     ...(disk && { disk }),
     ...(assumptions.length > 0 && { assumptions }),
-    ...(focus && { focus: { ...focusOn(model, narration, focus.eventIndex, focus.node), ...focus } }),
+    ...(focus && { focus: ending.mask(focus) }),
     ...(focus === undefined && hasEvent && { traceBack: findTraceBack(steps) }),
   };
   return { story, narration, chosenEvents: () => narration.describeEvents(all).filter(({ isMinor }) => !isMinor) };

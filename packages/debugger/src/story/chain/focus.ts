@@ -14,6 +14,7 @@ import {
   ownPlaceOf,
   type Fact,
   type FactsOfRun,
+  type StepFact,
 } from '../facts/facts.ts';
 import { has, isIdentifier } from '../facts/values.ts';
 import type { Causes } from './causes.ts';
@@ -31,11 +32,11 @@ export interface Mark {
  */
 export function findFocus(run: Symptoms, causes: Causes, lastLoss: Fact | undefined): Mark | undefined {
   return [
-    ...findThrow(run, causes).map(markOf),
-    ...findBrokenRule(run).map(markOf),
+    ...findThrow(run, causes).map((fact) => markOf(fact, run)),
+    ...findBrokenRule(run).map((fact) => markOf(fact, run)),
     ...findHangs(run),
-    ...findDataLoss(run, lastLoss).map(markOf),
-    ...findHitCall(run, causes).map(markOf),
+    ...findDataLoss(run, lastLoss).map((fact) => markOf(fact, run)),
+    ...findHitCall(run, causes).map((fact) => markOf(fact, run)),
   ].find(({ focus }) => focus.node !== run.tester);
 }
 
@@ -56,11 +57,11 @@ function findBrokenRule({ violation: { harm, eventIndex }, steps }: FactsOfRun):
 function findHangs(run: Symptoms): Mark[] {
   const { violation, ending } = run;
   const inHandlers = findUnanswered(run).flatMap((fact) => {
-    const { target: node, handlerPlaces: [place] = [] } = fact.call;
-    return place === undefined ? [] : { fact, focus: { eventIndex: fact.arrival!.eventIndex, node, place } };
+    const { target: node, title: handler, handlerPlaces: [place] = [] } = fact.call;
+    return place === undefined ? [] : { fact, focus: { eventIndex: fact.arrival!.eventIndex, node, handler, place } };
   });
   const named = ending.filter(({ call, end }) => !end && (isAwaitedIn(violation, call) || isNamedBy(violation, call)));
-  return [...inHandlers, ...named.map(markOf)];
+  return [...inHandlers, ...named.map((fact) => markOf(fact, run))];
 }
 
 /** Returns the crash that lost a value that the violation is about, from a node's state or from a file. */
@@ -79,11 +80,31 @@ function findHitCall({ facts, steps }: FactsOfRun, causes: Causes): Fact[] {
   return isOnly ? causes.factFor(causes.effects.targetedCalls.get(fault!)?.call) : [];
 }
 
-function markOf(fact: Fact): Mark {
+function markOf(fact: Fact, run: FactsOfRun): Mark {
   const call = callOf(fact);
   const source = isLife(fact) ? fact.change : fact;
   const sourcePlace = 'place' in source ? source.place : undefined;
   const place = call ? ownPlaceOf(call) : sourcePlace;
   const { eventIndex } = call?.start ?? fact.at;
-  return { fact, focus: { eventIndex, node: (call ?? fact).node, ...(place && { place }) } };
+  const handler = fact.kind === 'step' ? nameTrigger(fact, run) : nameRequest(fact, run);
+  return {
+    fact,
+    focus: { eventIndex, node: (call ?? fact).node, ...(handler && { handler }), ...(place && { place }) },
+  };
+}
+
+/** Names the message, timer or restart that a step handled. Packets and a process's timers have no useful name. */
+function nameTrigger({ node, change, event: { header } }: StepFact, { steps }: FactsOfRun): string | undefined {
+  if (change.hasBooted) return 'a restart';
+  const { kind, type } = header;
+  if (steps.isProcess(node))
+    return (kind === 'message' && steps.model.nodes.nameMessage(header, () => '')) || undefined;
+  if (kind === 'sync') return 'a finished sync';
+  return kind === 'timer' ? `the ${type} timer` : type;
+}
+
+/** Names the request that a process is known to have been handling when it made a call or exited. */
+function nameRequest(fact: Fact, { activity }: FactsOfRun): string | undefined {
+  const request = isLife(fact) && fact.change.type === 'own-exit' ? fact.change.request : callOf(fact)?.parent;
+  return activity.calls.find(({ id }) => id === request)?.title;
 }

@@ -20,16 +20,9 @@ export function groupRepeats(facts: readonly Fact[]): Map<Fact, readonly Fact[]>
 function contentOf(fact: Fact): unknown {
   switch (fact.kind) {
     case 'call': {
-      const { node, target, worker, title, request, end } = fact.call;
-      return [
-        node,
-        target,
-        worker,
-        title,
-        request.body,
-        fact.end && end!.outcome,
-        (fact.end && end!.reply?.body) ?? '',
-      ];
+      const { node, target, worker, title, request } = fact.call;
+      const end = fact.end && fact.call.end;
+      return [node, target, worker, title, request.body, end?.outcome, end?.reply?.body ?? ''];
     }
     case 'fault':
       // Each stop after a file operation leaves different files behind.

@@ -1,9 +1,10 @@
 /** Shows which handler threw an exception, and what the nodes printed if they failed at once. */
-import { NO_EXCEPTION, type ReportedViolation, type Timeline } from '@barksim/sim-core';
+import { NO_EXCEPTION, type Timeline } from '@barksim/sim-core';
 import { withRemark, type PlacedSentence } from '../../model/run-event.ts';
-import { firstLineOf } from '../../model/trace-facts.ts';
+import { firstLineOf, placeOfException } from '../../model/trace-facts.ts';
 import type { ComposedStory } from '../compose-story.ts';
 import { excerpt } from '../facts/excerpts.ts';
+import type { RunModel } from '../../model/run-model.ts';
 
 const ERROR_WIDTH = 100;
 const MAX_BOOT_LINES = 12;
@@ -17,16 +18,23 @@ export function describeBootOutput(timeline: Timeline): PlacedSentence[] {
 }
 
 /**
- * Appends "throws …" to the story line for the handler that threw. A node's first boot has no story line, so one is
- * created if the exception happened there.
+ * Appends "throws …" to the story line for the handler that threw, and adds the source line to the focus. A node's
+ * first boot has no story line, so one is created if the exception happened there.
  */
-export function withException(story: ComposedStory, violation: ReportedViolation): ComposedStory {
-  const { property, eventIndex, atMicros, seen, nodes } = violation;
+export function withException(story: ComposedStory, { violation, timeline }: RunModel): ComposedStory {
+  const { property, eventIndex, atMicros, seen, nodes } = violation!;
   if (property !== NO_EXCEPTION) return story;
   const node = nodes[0]!;
   const boot = { eventIndex, atMicros, node, text: `${node} starts`, isMarked: true } as const;
-  const whole: ComposedStory = eventIndex === 0 ? { ...story, lines: [boot], focus: { eventIndex, node } } : story;
-  const last = whole.lines.findLast((line) => line.eventIndex === eventIndex && line.node === node);
+  const { lines, focus }: ComposedStory = eventIndex === 0 ? { lines: [boot], focus: { eventIndex, node } } : story;
+  const place = placeOfException(timeline.exception);
+  const last = lines.findLast((line) => line.eventIndex === eventIndex && line.node === node);
   const remark = `throws ${excerpt(firstLineOf(seen), ERROR_WIDTH)}`;
-  return { ...whole, lines: whole.lines.map((line) => (line === last ? withRemark(line, remark) : line)) };
+  const withThrow = lines.map((line) => (line === last ? withRemark(line, remark) : line));
+  return {
+    ...story,
+    lines: withThrow,
+    ...(focus && { focus }),
+    ...(focus?.eventIndex === eventIndex && place && { focus: { ...focus, place } }),
+  };
 }
