@@ -166,7 +166,7 @@ async function printOutcome({ terminal, scenario, seed, options, args }: RunPlan
   if (failure === undefined) return;
   const reproduce = file === undefined ? runLine(terminal, scenario.name, seed, options) : replayLine(terminal, file);
   const appendix = await describeLastEvents(terminal, scenario, failure, args.events);
-  print(terminal, describeFailure(failure, reproduce, { ...terminal, appendix, showsDetails: args.details }));
+  print(terminal, describeFailure(failure, reproduce, { ...terminal, appendix, showsDetails: args.details === true }));
   for (const text of describeOtherViolations(terminal, report.violations.slice(1))) print(terminal, `\n${text}`);
   for (const text of describeRefusals(report.coverage)) print(terminal, `\n${text}`);
   const unexpected = describeUnexpected(terminal, bugOf(scenario, options.bug), report.violations);

@@ -75,5 +75,5 @@ function describeLine({ style, width }: Terminal, line: TraceLine, nodeNames: re
     const text = wrapped(printable(withoutPadding(String(line.data))), width, margin).trimStart();
     return `${time}  ${style.strong((line.node ?? '').padEnd(NODE_WIDTH))}  ${text}`;
   }
-  return `${time}  ${style.bad(describeTraceLine(line, nodeNames))}`;
+  return `${time}  ${style.bad(describeTraceLine(line, { nodeNames }))}`;
 }

@@ -6,10 +6,10 @@ import { findMainCall } from '../model/find-calls.ts';
 import { summaryOf } from '../model/run-event.ts';
 import { describeBeforeAndAfter, describeChange, type ChangeLine } from '../rendering/changes.ts';
 import { PLAIN } from '../rendering/palette.ts';
-import { listPaths } from '../rendering/paths.ts';
 import { addCall, addCalls, addConsole } from './call-variables.ts';
 import type { RunDocument } from './run-document.ts';
 import { variable, type Variables } from './variables.ts';
+import { listReasons } from '../cursor/event-details.ts';
 
 /** Maximum number of event frames in the call stack. */
 const MAX_FRAMES = 20;
@@ -89,14 +89,9 @@ export class EventView {
   }
 
   #explain(event: number): DebugProtocol.Variable[] {
-    const { cause, writes, origins } = this.#cursor.model.findReasons(event);
-    const describe = (index: number, name: string): DebugProtocol.Variable =>
-      variable(name, index === 0 ? 'start of the run' : this.#describeFrame(index).name);
-    return [
-      ...(cause === undefined ? [] : [describe(cause.index, cause.how)]),
-      ...writes.map(({ index, paths }) => describe(index, listPaths(paths))),
-      ...origins.map((index) => describe(index, 'led to it')),
-    ];
+    return listReasons(this.#cursor.model.findReasons(event)).map(({ index, relation }) =>
+      variable(relation || 'led to it', index === 0 ? 'start of the run' : this.#describeFrame(index).name),
+    );
   }
 }
 

@@ -94,7 +94,7 @@ export function listExposed({ world, timeline }: Pick<DebugCursor, 'world' | 'ti
   });
 }
 
-function listReasons({ cause, writes, origins }: EventReasons): EarlierEvent[] {
+export function listReasons({ cause, writes, origins }: EventReasons): EarlierEvent[] {
   const others = writes.filter(({ index }) => index !== cause?.index).slice(0, MAX_WRITES);
   return [
     ...(cause === undefined

@@ -1,15 +1,14 @@
 /** Converts an event's trace lines to a `RunEvent`. This is fast, because it doesn't need node state. */
 import {
   describeCallFault,
-  findFaultDefinition,
   type CallFaultFact,
   type Fault,
+  type FaultDefinition,
   type Target,
   type TimelineEvent,
   type TraceLine,
 } from '@barksim/sim-core';
 import { describeFault, joinFaultText } from '../rendering/fault-text.ts';
-import { describeValue } from '../rendering/short-values.ts';
 import type { MessageFates } from './message-fates.ts';
 import type { EventSentence, RunEvent, RunMessage } from './run-event.ts';
 import type { RunNodes } from './run-nodes.ts';
@@ -81,16 +80,12 @@ function describeSystemEvent(nodes: RunNodes, { kind, type, data }: TraceLine): 
 }
 
 /** Describes a fault, such as `Fault (crash) on n1 until 1.500000s`. */
-export function faultInWords(
-  fault: Fault,
-  nodeNames: readonly string[],
-  definition = findFaultDefinition(fault.kind),
-): string {
+export function faultInWords(fault: Fault, nodeNames: readonly string[], definition?: FaultDefinition): string {
   const namesOf = (targets: readonly Target[]): string =>
     targets.map((target) => (typeof target === 'number' ? nodeNames[target] : target)).join(', ');
   const words = definition?.inWords?.(fault, namesOf);
   if (words !== undefined) return `Fault (${fault.kind}): ${words}`;
-  const details = joinFaultText(describeFault(fault, nodeNames, (value) => describeValue(value)));
+  const details = joinFaultText(describeFault(fault, nodeNames));
   return `Fault (${fault.kind}) ${details}`.trimEnd();
 }
 

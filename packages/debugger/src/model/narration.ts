@@ -47,10 +47,9 @@ export class Narration {
     const hasNarrators = nodes.names.some((name) => nodes.narratorOf(name).event !== undefined);
     this.#unnarrated = new Set(nodes.names.filter((name) => !hasNarrators && !this.clients.has(name)));
     this.#firstStates = firstStates;
-    const tester = model.timeline.scenario.extension?.work?.node;
     for (const [name, state] of firstStates) {
       const { piece, replica } = nodes.narratorOf(name);
-      const isProcess = piece !== undefined && name !== tester && ownState(state) !== state;
+      const isProcess = piece !== undefined && name !== nodes.tester && ownState(state) !== state;
       if (isProcess && replica === undefined) this.#exposed.set(name, ownState(state) as object);
     }
     const operations = followOperations(model);

@@ -97,13 +97,9 @@ export class NodeIds {
     else if (context === undefined && parts.length > 1 && this.#groups.some(isGroup)) this.#memberships.add(slot);
     // A list that is sometimes empty isn't indexed by node id.
     if (isList(value) && parts.length === 0) this.#refuted.add(`${slot}{}`);
-    // Fields next to a membership list might refer to a member, like `leader` next to `replicas`.
-    const [, members] = parts.find(([key]) => this.#memberships.has(key as string)) ?? [];
-    const member = partsOf(members).map(([, id]) => this.#names[id as number]);
-    const inner = context && members ? { ...context, roles: { ...context.roles, member } } : context;
     for (const [key, part] of parts) {
       this.#addNumber(`${slot}{}`, key, isList(value) ? undefined : context);
-      this.#addValue([...path, key as string], part, inner);
+      this.#addValue([...path, key as string], part, context);
     }
   }
 

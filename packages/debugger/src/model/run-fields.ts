@@ -80,7 +80,7 @@ export class RunFields {
     narration: Narration,
     { operations, storyNodes }: { operations: readonly RunOperation[]; storyNodes: readonly string[] },
   ): RunFields | undefined {
-    const { timeline, nodes } = model;
+    const { nodes } = model;
     const members = new Map(nodes.names.map((node) => [groupOf(node), node]));
     const clients = new Set(operations.map(({ client }) => groupOf(client)));
     const groups = new Map<string, Map<string, ShownField>>();
@@ -88,7 +88,7 @@ export class RunFields {
       const state = narration.ending.states.get(node);
       // Skip clients, because their operations are more informative than their state.
       const isServer = !clients.has(group) || clients.size === members.size;
-      const canExpose = ownState(state) !== state && node !== timeline.scenario.extension?.work?.node;
+      const canExpose = ownState(state) !== state && node !== nodes.tester;
       if (!(nodes.isStateMachine(node) ? isServer : canExpose)) continue;
       const fields = chooseFields(node, narration);
       if (fields.length > 0) groups.set(group, new Map(fields.map((field) => [formatPath(field.path), field])));

@@ -228,11 +228,10 @@ export class RunModel {
    * ignoring routine ones such as acks.
    */
   #findLastTry(end: number): number | undefined {
-    const tester = this.timeline.scenario.extension?.work?.node;
     let failed: number | undefined;
     let last: number | undefined;
     for (const { header, lines } of this.timeline.headers(1, end - 1)) {
-      if (header.node !== tester) continue;
+      if (header.node !== this.nodes.tester) continue;
       if (lines.some((line) => isProblemOf(this.violation!.seen, factOf(line, 'placed-note')?.problem)))
         failed = header.i;
       if (!this.nodes.isRoutineEvent(header)) last = header.i;

@@ -26,6 +26,8 @@ export class RunNodes {
   readonly names: readonly string[];
   /** The names of the nodes whose code barksim can't inspect, such as Linux servers. See `NodeKind.isBlackBox`. */
   readonly blackBoxes: readonly string[];
+  /** The node that runs the workload and its checks. */
+  readonly tester: string | undefined;
   /** Whether real servers log lines with this template (see `kindOfLine`) even without faults. False if unknown. */
   readonly isUsualLine: (kind: string) => boolean;
   /** The first error from each node's narrator. */
@@ -37,6 +39,7 @@ export class RunNodes {
   constructor(scenario: Scenario, plan: Plan, bug: string | undefined) {
     const specs = scenario.build(plan, bug).nodes;
     this.#scenario = scenario;
+    this.tester = scenario.extension?.work?.node;
     this.names = specs.map(({ name }) => name);
     this.blackBoxes = specs.flatMap(({ name, program }) => (nodeKindOf(program).isBlackBox === true ? name : []));
     this.isUsualLine = (kind) => scenario.extension?.isUsualLine?.(plan, kind) ?? false;

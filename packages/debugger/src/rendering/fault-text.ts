@@ -12,6 +12,7 @@ import {
   type Target,
 } from '@barksim/sim-core';
 import { listNames } from './values.ts';
+import { describeValue } from './short-values.ts';
 
 /** The word that introduces each field's nodes. Fields that aren't listed use their own name. */
 const PREPOSITIONS: Readonly<Record<string, string>> = { nodes: 'on', node: 'on' };
@@ -25,13 +26,8 @@ interface FaultText {
   readonly remarks: string[];
 }
 
-/** Describes a fault, omitting its kind, start time and defaults. `show` formats values that `fields` doesn't list. */
-export function describeFault(
-  fault: Fault,
-  nodeNames: readonly string[],
-  show: (value: unknown) => string,
-  fields: readonly FaultField[] = fieldsOf(fault),
-): FaultText {
+/** Describes a fault, omitting its kind, start time and defaults. */
+export function describeFault(fault: Fault, nodeNames: readonly string[], fields = fieldsOf(fault)): FaultText {
   const { kind: _kind, at: _at, until, ...values }: Readonly<Record<string, unknown>> = { ...fault };
   const scope: string[] = [];
   const remarks: string[] = [];
@@ -42,7 +38,7 @@ export function describeFault(
     if (fault.kind === 'partition' && name === 'othersJoin') {
       const side = describeTargets(fault.groups[Number(value)] ?? [], nodeNames);
       remarks.push(`any other nodes are on the same side as ${side}`);
-    } else if (field === undefined) remarks.push(describeOtherField(name, value, show));
+    } else if (field === undefined) remarks.push(describeOtherField(name, value));
     else if (!TARGET_FIELDS.includes(field.type)) remarks.push(explainField(field, value));
     else scope.push(describeScope(name, value, nodeNames));
   }
@@ -63,9 +59,9 @@ function isEndless({ kind }: Fault): boolean {
 }
 
 /** Describes a field that has no definition, as in an extension's faults. The unit is inferred from its name. */
-function describeOtherField(name: string, value: unknown, show: (value: unknown) => string): string {
+function describeOtherField(name: string, value: unknown): string {
   if (name.endsWith('Micros')) return `${name.slice(0, -'Micros'.length)} ${describeLength(Number(value))}`;
-  return name === 'ppm' ? `probability ${describeShare(Number(value))}` : `${name} ${show(value)}`;
+  return name === 'ppm' ? `probability ${describeShare(Number(value))}` : `${name} ${describeValue(value)}`;
 }
 
 function explainField({ name, type, description: meaning }: FaultField, value: unknown): string {

@@ -45,12 +45,8 @@ export function describeEffect(line: TraceLine, style: LineStyle): string {
 }
 
 /** Describes a line without its index and time. The result has no control characters. */
-export function describeTraceLine(
-  line: TraceLine,
-  nodeNames: readonly string[],
-  describe?: LineStyle['describe'],
-): string {
-  return printable(describeAfter('', line, { palette: PLAIN, width: Infinity, nodeNames, describe }));
+export function describeTraceLine(line: TraceLine, nodes: Pick<LineStyle, 'nodeNames' | 'describe'>): string {
+  return printable(describeAfter('', line, { ...nodes, palette: PLAIN, width: Infinity }));
 }
 
 /** Formats trace lines with aligned indexes and times. Long notes are wrapped, and other long lines are truncated. */
@@ -65,7 +61,7 @@ export function formatTraceLines(
     const index = `#${line.i}`.padStart(indexWidth + 1);
     const position = `${GAP}${index}${GAP}${formatMicros(line.atMicros).padStart(timeWidth)}${GAP}`;
     const margin = isEvent ? position : ' '.repeat(position.length) + GAP;
-    const whole = describeTraceLine(line, nodeNames, describe);
+    const whole = describeTraceLine(line, { nodeNames, describe });
     const isWrapped = line.kind === 'note' && margin.length + whole.length > width;
     const room = (width - margin.length) * (isWrapped ? NOTE_LINES : 1);
     const text = whole.length <= room ? whole : `${whole.slice(0, Math.max(0, room - 3))}...`;
@@ -113,10 +109,7 @@ function wordLine(line: TraceLine, style: LineStyle): Wording {
       return [[node, 'restarts']];
     case 'fault':
     case 'heal':
-      return [
-        [`${kind === 'heal' ? 'end of' : kind} ${type}`],
-        (width) => joinFaultText(describeFault(data as Fault, nodeNames, (value) => inOneLine(value, width))),
-      ];
+      return [[`${kind === 'heal' ? 'end of' : kind} ${type}`, joinFaultText(describeFault(data as Fault, nodeNames))]];
     case 'fault-step':
       return [[`fault ${type}: next step`]];
     case 'deadline':

@@ -16,9 +16,9 @@ export function nameFocus({ eventIndex, node, handler, place }: Focus): string {
 
 /**
  * Formats the story's events, followed by the nodes' final state. `>` marks the event to look at. A handler call takes
- * two lines at most, unless `showsDetails` is set.
+ * two lines at most, unless `showsDetails` is true. If it's false, a last line says how to see what was left out.
  */
-export function formatStory({ lines, nodes }: Story, style: Style, width: number, showsDetails = false): string[] {
+export function formatStory({ lines, nodes }: Story, style: Style, width: number, showsDetails?: boolean): string[] {
   const indexWidth = Math.max(0, ...lines.map(({ eventIndex }) => String(eventIndex).length)) + 1;
   const timeWidth = Math.max(0, ...lines.map(({ atMicros }) => formatMicros(atMicros).length));
   const nameWidth = Math.max(0, ...nodes.map(({ name }) => name.length));
@@ -28,18 +28,21 @@ export function formatStory({ lines, nodes }: Story, style: Style, width: number
   };
   const marginOf = ({ eventIndex, atMicros, isMarked }: StoryLine): string =>
     `${isMarked ? '>' : ' '} ${`#${eventIndex}`.padStart(indexWidth)}  ${formatMicros(atMicros).padStart(timeWidth)}  `;
+  let isShortened = false;
   const rows = groupByHandler(lines).flatMap((group) => {
     const margin = marginOf(group.find(({ isMarked }) => isMarked) ?? group[0]!);
     const fits = (text: string): boolean => row(margin, text).split('\n').length <= MAX_EVENT_LINES;
     const whole = group.map((line) => row(marginOf(line), line.text));
     const isKept = showsDetails || group.some(({ isWhole }) => isWhole);
     if (isKept || whole.join('\n').split('\n').length <= MAX_EVENT_LINES) return whole;
+    isShortened = true;
     const sentences = group.map((line) => line.parts ?? line);
     return row(margin, shortenSentences(sentences, fits));
   });
   return [
     style.strong('What happened'),
     ...rows,
+    ...(isShortened && showsDetails === false ? [style.faint('  Add --details to see long events in full.')] : []),
     ...(nodes.length === 0 ? [] : ['', style.strong('Nodes at that point')]),
     ...nodes.map(({ name, text }) => row(`  ${name.padEnd(nameWidth)}  `, text)),
   ];

@@ -12,7 +12,7 @@ export interface ReportOptions {
   readonly style?: Style;
   /** Maximum number of characters in a line. Default: 100. */
   readonly width?: number;
-  /** Whether to show the story's events in full. By default, each is shortened to two lines. */
+  /** Whether to show the story's events in full, instead of in two lines each. `false` also suggests `--details`. */
   readonly showsDetails?: boolean | undefined;
   /** Lines to show after the story. */
   readonly appendix?: readonly string[];
@@ -29,7 +29,7 @@ const TRACE_BACK = 'to trace it back, open the run with `barksim debug` and ente
  * isn't one.
  *
  * @example
- * import { describeFailure, readFailureFile } from 'barksim';
+ * import { describeFailure } from 'barksim';
  *
  * console.log(describeFailure(readFailureFile('failure.json'), 'npx barksim replay failure.json'));
  */

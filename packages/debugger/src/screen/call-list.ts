@@ -41,14 +41,10 @@ export class CallList {
     if (row >= 0) this.#row = row;
   }
 
-  /** Returns a heading and `height` rows. */
+  /** Returns a heading and up to `height` rows. */
   draw(height: number, columns: number, palette: Palette): string[] {
     const first = Math.max(0, Math.min(this.#row - (height >> 1), this.count - height));
     const rows = tabulateCalls(this.#activity.calls.slice(first, first + height), { palette, width: columns - 1 });
-    const lines = rows.map((row, at) =>
-      at > 0 && first + at - 1 === this.#row ? palette.strong(`›${row}`) : ` ${row}`,
-    );
-    while (lines.length <= height) lines.push('');
-    return lines;
+    return rows.map((row, at) => (at > 0 && first + at - 1 === this.#row ? palette.strong(`›${row}`) : ` ${row}`));
   }
 }

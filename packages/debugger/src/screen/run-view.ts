@@ -278,13 +278,9 @@ export class RunView {
     const { columns, rows } = size;
     const detailsHeight = this.#detailsHeight;
     const height = Math.max(1, rows - HEADER_HEIGHT - OTHER_HEIGHT - detailsHeight);
-    const lines = [
-      ...this.#drawHeader(),
-      ...(this.#calls?.draw(height, columns, this.#palette) ?? this.#drawEvents(height)),
-      ...this.#drawDetails(detailsHeight),
-    ].slice(0, rows - 1);
-    while (lines.length < rows - 1) lines.push('');
-    return [...lines, this.#drawFooter()].map((line) => cut(line, columns));
+    const table = this.#calls?.draw(height, columns, this.#palette) ?? this.#drawEvents(height);
+    const lines = [...this.#drawHeader(), ...toHeight(table, height + 1), ...this.#drawDetails(detailsHeight)];
+    return [...toHeight(lines, rows - 1), this.#drawFooter()].map((line) => cut(line, columns));
   }
 
   #drawHeader(): string[] {
@@ -320,7 +316,6 @@ export class RunView {
         `${row === selected ? strong('›') : ' '}${faint(number)} ${lanes.draw(event)} ${paint?.(text) ?? text}`,
       );
     }
-    while (lines.length <= height) lines.push('');
     return lines;
   }
 
@@ -378,4 +373,9 @@ export class RunView {
     const more = this.#cursor.model.activity.calls.length === 0 ? ': command' : 'c calls';
     return faint(`↑↓ event  ← cause  → effect${other}  ${more}  ? help  q quit`);
   }
+}
+
+/** Cuts off lines, or adds empty ones. */
+function toHeight(lines: readonly string[], height: number): string[] {
+  return Array.from({ length: height }, (_, row) => lines[row] ?? '');
 }

@@ -9,6 +9,7 @@ import { composeStory } from './compose-story.ts';
 import { FREE_ORIGINS, MAX_EVENTS } from './facts/facts.ts';
 import { gatherFacts } from './facts/list-facts.ts';
 import { findLastLosses } from './remarks/lost-connections.ts';
+import { ActivityCollector } from '../model/activity-collector.ts';
 
 /** Start capturing stack traces this many events before a call, since the caller may first wait for a connection. */
 const LEAD_EVENTS = 50;
@@ -37,14 +38,10 @@ export function modelForStory(scenario: Scenario, failure: StoryFailure): RunMod
   const { violation } = failure;
   // State machines don't need stack traces, and tracing would slow them down.
   if (scenario.extension === undefined) return new RunModel(timelineOfFailure(scenario, failure), violation);
-  let originCount = 0;
-  const wantsOrigin = (): boolean => {
-    originCount += 1;
-    return false;
-  };
-  const timeline = timelineOfFailure(scenario, failure, { trace() {}, wantsOrigin });
-  if (originCount <= FREE_ORIGINS) return new RunModel(timeline, violation);
-  const near = findEventsNearDraft(new RunModel(timeline, violation, wantsOrigin), failure);
+  const counter = new ActivityCollector(undefined, () => false);
+  const timeline = timelineOfFailure(scenario, failure, counter);
+  if (counter.originCount <= FREE_ORIGINS) return new RunModel(timeline, violation);
+  const near = findEventsNearDraft(new RunModel(timeline, violation, () => false), failure);
   return new RunModel(timeline, violation, (eventIndex) => near[eventIndex] === 1);
 }
 

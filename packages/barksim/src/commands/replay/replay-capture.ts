@@ -39,7 +39,7 @@ export async function replayCapture(
   else if (failure === undefined) print(terminal, describeEnd(report));
   else {
     const appendix = await describeLastEvents(terminal, scenario, failure, args.events);
-    const shown = { ...terminal, appendix, showsDetails: args.details };
+    const shown = { ...terminal, appendix, showsDetails: args.details === true };
     print(terminal, describeFailure(failure, replayLine(terminal, file ?? folder), shown));
   }
   return trace?.report(terminal, EXIT[verdict]) ?? EXIT[verdict];

@@ -127,7 +127,7 @@ async function replay(terminal: Terminal, read: FailureWithScenario, args: Repla
   if (args.json === true) printJson(terminal, replayAsJson(report, Math.round(performance.now() - startedAt)));
   else {
     const appendix = await describeLastEvents(terminal, scenario, other?.failure ?? replayed.failure, args.events);
-    print(terminal, describeReplay({ ...terminal, appendix, showsDetails: args.details }, report));
+    print(terminal, describeReplay({ ...terminal, appendix, showsDetails: args.details === true }, report));
   }
   if (replayed.divergence !== undefined) printError(terminal, describeDivergence(terminal, replayed.divergence));
   if (args['save-files'] !== undefined) {

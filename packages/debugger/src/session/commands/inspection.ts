@@ -20,7 +20,7 @@ import { describeFault, joinFaultText } from '../../rendering/fault-text.ts';
 import { formatPath, parsePath, stepsFrom } from '../../rendering/paths.ts';
 import { printable } from '../../rendering/printable.ts';
 import { describeEffect, describeEvent, showPayload } from '../../rendering/trace-lines.ts';
-import { inFull, inOneLine } from '../../rendering/values.ts';
+import { inFull } from '../../rendering/values.ts';
 import { CommandError, parseCount, type Command, type CommandContext } from '../command.ts';
 import { describeViolation, showPosition } from './show-position.ts';
 
@@ -241,7 +241,6 @@ const faults: Command = {
     'If no time is shown, the fault hits specific messages, timers or operations: #3 means the third, and * means all.',
   ],
   run({ cursor: { world, timeline }, style }) {
-    const show = (value: unknown): string => inOneLine(value, style.width - OTHER_COLUMNS_WIDTH);
     const row = (status: string, kind: string, ...details: string[]): string[] => [
       status === 'active' ? style.palette.bad(status) : style.palette.faint(status),
       style.palette.type(kind),
@@ -250,12 +249,7 @@ const faults: Command = {
     const byTime = faultStatuses(world).toSorted((a, b) => a.fault.at - b.fault.at);
     const rows = [
       ...byTime.map(({ fault, status }) =>
-        row(
-          status,
-          fault.kind,
-          `at ${formatMicros(fault.at)}`,
-          joinFaultText(describeFault(fault, style.nodeNames, show)),
-        ),
+        row(status, fault.kind, `at ${formatMicros(fault.at)}`, joinFaultText(describeFault(fault, style.nodeNames))),
       ),
       ...interventionStatuses(world, timeline.plan.interventions).map(({ intervention, status }) =>
         row(status, intervention.action, printable(intervention.on), describeTiming(intervention)),

@@ -4,7 +4,7 @@
  */
 import type { StatePath } from '@barksim/sim-core/internal';
 import { groupOf } from '../../model/state-fields.ts';
-import { growthOf, valueAt } from '../../model/value-history.ts';
+import { valueAt } from '../../model/value-history.ts';
 import { isSameValue } from '../../rendering/short-texts.ts';
 import { partsOf } from '../../rendering/short-values.ts';
 import { findErasure, isWrite, touchSameData } from '../facts/accesses.ts';
@@ -92,7 +92,6 @@ export function followWrites(steps: Steps): Life | undefined {
   const origin = evidence ?? eventIndex;
   const stores = lives.flatMap((moves) => storesAt(origin, moves));
   const ends = lives.flatMap(lastLossesIn).map((loss) => withOverwrite(loss, written));
-  const revivals = lives.flatMap((moves) => findRevival(moves, written));
   const rivals = stores.flatMap((store) => findRival(steps, store));
   const confirmations = steps.answersTo(steps.in(evidence));
   const answers = steps.answersTo(steps.in(eventIndex));
@@ -109,10 +108,9 @@ export function followWrites(steps: Steps): Life | undefined {
   return {
     trails: [
       ...confirmations.map((step) => ({ ...essential(step), role })),
-      ...[...ends.slice(-MAX_VALUES * MAX_COPIES), ...revivals].map((move) => trailOf(steps, move)),
+      ...ends.slice(-MAX_VALUES * MAX_COPIES).map((move) => trailOf(steps, move)),
       ...[...stores, ...rivals].map((move) => ({ ...trailOf(steps, move), distance: values.indexOf(move.value) })),
       ...route,
-      ...confirmations.flatMap((each) => answers.flatMap((answer) => findCounterparts(steps, each, answer, values[0]))),
       ...lostCopies.map(({ step, path }) => ({ facts: [step], path, origin: step.at.eventIndex })),
       ...context.map((trail) => ({ ...trail, distance: 1, origin })),
     ],
@@ -249,32 +247,6 @@ function findRival({ all, narration }: Steps, { path: whole, step: store, value 
   });
   const step = rivals.find(({ at }) => at.order > store.at.order) ?? rivals.findLast(({ node }) => node !== store.node);
   return step === undefined ? [] : [{ step, path, action: 'puts another entry at the index of', value }];
-}
-
-/**
- * Compares the node that served a bad read with the node that confirmed the write. For each counter that the write
- * advanced, such as a commit index, returns the event in which the reading node caught up. Also returns the reading
- * node's last change to the written field, if that came after the write.
- */
-function findCounterparts(steps: Steps, confirmation: StepFact, { node, at }: StepFact, written: unknown): Trail[] {
-  const own = steps.all.filter((step) => step.node === node && step !== confirmation);
-  return (confirmation.event.change?.patches ?? []).flatMap(({ path, value }) => {
-    if (value === written) {
-      const last = steps.changesOf(node, path, at.eventIndex).facts[0] as StepFact | undefined;
-      return last !== undefined && last.at.order > confirmation.at.order ? { ...essential(last), path } : [];
-    }
-    const isCounter = path.length === 1 && growthOf(confirmation.change, path) > 0;
-    const hasReached = (state: unknown): boolean => (valueAt(state, path) as number) >= value;
-    const step = isCounter && own.findLast(({ change }) => !hasReached(change.before) && hasReached(change.after));
-    return step ? { ...essential(step), path } : [];
-  });
-}
-
-/** Returns the last step in which a node replaced a value that a client wrote with one that it had held earlier. */
-function findRevival(moves: readonly Move[], written: readonly unknown[]): Move[] {
-  const firsts = new Set(onePerNode(moves));
-  const again = moves.filter((move) => move.action === 'stores' && !firsts.has(move));
-  return again.filter(({ step, path }) => written.includes(valueAt(step.change.before, path))).slice(-1);
 }
 
 /** Reclassifies a loss as an overwrite if another write replaced the value. */

@@ -43,12 +43,8 @@ export class FaultEffects {
     const lives = facts.filter(isLife);
     const exits = lives.filter(({ change }) => change.type !== 'restart').map(({ node, at }) => ({ node, ...at }));
     // `activity` only records the crashes of processes.
-    const starts = new Map(
-      [...activity.crashes, ...exits, ...steps.listStops()].map((start) => [
-        `${start.eventIndex} ${start.node}`,
-        start,
-      ]),
-    );
+    const stops = [...activity.crashes, ...exits, ...steps.listStops()];
+    const starts = new Map(stops.map((stop) => [`${stop.eventIndex} ${stop.node}`, stop]));
     this.outages = [...starts.values()]
       .sort((a, b) => a.eventIndex - b.eventIndex)
       .map(({ node, eventIndex: from }) => {

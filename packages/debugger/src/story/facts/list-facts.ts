@@ -43,22 +43,13 @@ const CONTINUATION = /^(?:\t| {2}|at )/;
 
 /** Collects what a story can choose from. `narration` must end at the violation. */
 export function gatherFacts(model: RunModel, narration: Narration): FactsOfRun {
-  const { timeline, nodes, activity } = model;
-  const { names: nodeNames, blackBoxes } = nodes;
+  const { nodes, activity } = model;
+  const { names: nodeNames, blackBoxes, tester } = nodes;
+  const violation = model.violation!;
+  const values = findReportedValues(violation, nodeNames);
   const steps = new Steps(model, narration);
   const facts = listFacts(narration.events, activity, nodes).filter((fact) => addsInformation(fact, steps));
-  const tester = timeline.scenario.extension?.work?.node;
-  const violation = model.violation!;
-  return {
-    facts,
-    steps,
-    activity,
-    violation,
-    values: findReportedValues(violation, nodeNames),
-    nodeNames,
-    blackBoxes,
-    tester,
-  };
+  return { facts, steps, activity, violation, values, nodeNames, blackBoxes, tester };
 }
 
 /** Whether a fact is worth showing. Datagrams and log lines aren't if `steps` already describes the same activity. */

@@ -26,15 +26,10 @@ export function withException(story: ComposedStory, { violation, timeline }: Run
   if (property !== NO_EXCEPTION) return story;
   const node = nodes[0]!;
   const boot = { eventIndex, atMicros, node, text: `${node} starts`, isMarked: true } as const;
-  const { lines, focus }: ComposedStory = eventIndex === 0 ? { lines: [boot], focus: { eventIndex, node } } : story;
-  const place = placeOfException(timeline.exception);
-  const last = lines.findLast((line) => line.eventIndex === eventIndex && line.node === node);
+  const whole: ComposedStory = eventIndex === 0 ? { ...story, lines: [boot], focus: { eventIndex, node } } : story;
+  const last = whole.lines.findLast((line) => line.eventIndex === eventIndex && line.node === node);
   const remark = `throws ${excerpt(firstLineOf(seen), ERROR_WIDTH)}`;
-  const withThrow = lines.map((line) => (line === last ? withRemark(line, remark) : line));
-  return {
-    ...story,
-    lines: withThrow,
-    ...(focus && { focus }),
-    ...(focus?.eventIndex === eventIndex && place && { focus: { ...focus, place } }),
-  };
+  const lines = whole.lines.map((line) => (line === last ? withRemark(line, remark) : line));
+  const place = whole.focus?.eventIndex === eventIndex && placeOfException(timeline.exception);
+  return { ...whole, lines, ...(place && { focus: { ...whole.focus, place } }) };
 }

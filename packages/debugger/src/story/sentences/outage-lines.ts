@@ -44,7 +44,7 @@ export function describePlanned(
 ): EventSentence {
   const verbs = OUTAGES[fault.kind];
   const end = 'until' in fault && fault.until !== undefined ? formatMicros(fault.until) : 'the end';
-  const { scope, remarks } = describeFault(fault, nodeNames, JSON.stringify, definition?.fields);
+  const { scope, remarks } = describeFault(fault, nodeNames, definition?.fields);
   if (fault.kind === 'partition') {
     const names = fault.groups.map((ids) => ids.map((id) => nodeNames[+id] ?? `${id}`));
     const groups = names.map((group) => listNames(group, MAX_NAMES) || 'all others');
