@@ -8,6 +8,7 @@ import {
   type PlannedWork,
   type RunReport,
   type Scenario,
+  type TraceLine,
   type Trigger,
 } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
@@ -21,6 +22,7 @@ import {
   type StartStage,
 } from '../src/shrink/failing-run.ts';
 import { targetByTime, endAfterEffects, removeUnused } from '../src/shrink/fault-effects.ts';
+import { dropMessages } from '../src/shrink/fewer-messages.ts';
 import { overlapWork, removeWorkKinds, removeWork } from '../src/shrink/less-work.ts';
 import { replaceFaultsByChance, replaceFaultsByOne } from '../src/shrink/other-causes.ts';
 import { trySimilarPlans } from '../src/shrink/other-seeds.ts';
@@ -239,11 +241,17 @@ describe('a failure that needs one of four triggers', () => {
   });
 });
 
-it('removes a fault that only the first seed needs, and gives up after 300 misses in a row', () => {
+it('removes a fault that only the first seed needs, and gives up after 150 misses in a row', () => {
   const fails: Fails = ({ faults }, seed) => seed === 'new' && faults.length === 1 && faults[0]!.at === 2;
   const { plan, seed, tried } = shrink(trySimilarPlans, runWith({ faults: [pause(1), pause(2)] }), fails);
   expect({ faults: plan.faults, seed }).toEqual({ faults: [pause(2)], seed: 'new' });
-  expect(tried).toHaveLength(2 + 300);
+  expect(tried).toHaveLength(2 + 150);
+});
+
+it('gives up on dropping single messages after 150 misses in a row', () => {
+  const lines = Array.from({ length: 1_000 }, () => ({ kind: 'send', from: 'a', to: 'b', type: 'ping' }) as TraceLine);
+  const fails: Fails = ({ interventions }) => interventions!.at(-1)!.on === 'a>b ping #100';
+  expect(shrink(dropMessages, runWith({}), fails, { trace: () => lines }).tried).toHaveLength(100 + 150);
 });
 
 describe('the strategy for processes', () => {

@@ -14,6 +14,7 @@ import {
 import { IS_LONG_RUN, SLOW } from '../../../testing/test-kit.ts';
 import { replayFailure } from '../src/failure/replay-failure.ts';
 import { changePlan, type StartStage } from '../src/shrink/failing-run.ts';
+import { removeFaults } from '../src/shrink/fewer-faults.ts';
 import { shrinkFailure, type ShrinkProgress } from '../src/shrink/shrink-failure.ts';
 import * as strategies from '../src/shrink/strategies.ts';
 
@@ -184,6 +185,21 @@ describe('the shrinker', () => {
     expect(shrunk.events).toBeLessThanOrEqual(failure.events);
   });
 
+  it.for([3_000, 10_000, 30_000, 100_000])(
+    'never returns a longer run than the original, even if it stops after %i events',
+    async (maxEvents) => {
+      // Each crash saves events, so every removal makes the run a little longer.
+      const scenario = scenarioOf(
+        { settings: { size: 5 }, faults: TWENTY_CRASHES },
+        { late: (view) => view.nowMicros >= 100_000 },
+        { losesMessages: false },
+      );
+      const failure = find(scenario);
+      const shrunk = (await shrinkFailure(scenario, failure, { maxEvents }))!;
+      expect(shrunk.violation.eventIndex).toBeLessThanOrEqual(failure.violation.eventIndex);
+    },
+  );
+
   it('simplifies settings, and moves faults to the nodes that are left', async () => {
     const scenario = scenarioOf(
       { settings: { size: 7 }, faults: [crash(5, 10_000, 50_000)] },
@@ -236,6 +252,21 @@ describe('the shrinker', () => {
     const broken = scenarioOf(plan, { never: () => expect.unreachable('the server is missing') });
     await expect(shrinkFailure(broken, failure)).rejects.toThrow('the server is missing');
   });
+});
+
+it('runs a rejected candidate only once', async () => {
+  const plan = { settings: { size: 2 }, faults: [crash(1, 10_000, 20_000)] };
+  const scenario = scenarioOf(plan, { down: (view) => isDown(view, 1) });
+  const round: strategies.Round = function* () {
+    yield removeFaults;
+    yield removeFaults;
+  };
+  const strategy = { ...strategies.chooseStrategy(scenario, plan), rounds: [round] };
+  vi.spyOn(strategies, 'chooseStrategy').mockReturnValue(strategy);
+  const runs: number[] = [];
+  await shrinkFailure(scenario, find(scenario), { onProgress: (progress) => runs.push(progress.runs) });
+  // The first run is the original.
+  expect(runs).toEqual([2, 2]);
 });
 
 it.each([

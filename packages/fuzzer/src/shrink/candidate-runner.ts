@@ -52,7 +52,6 @@ export class CandidateRunner {
   events = 0;
   readonly #scenario: Scenario;
   readonly #failure: Failure;
-  readonly #strategy: Strategy;
   /**
    * Limits on how long a run waits after a missed deadline, shortest first. Runs use the first entry, and `waitLonger`
    * removes it. Once the list is empty, runs wait the full time.
@@ -67,7 +66,6 @@ export class CandidateRunner {
   /** `limitMillis` is the CPU time limit for each run. */
   constructor(scenario: Scenario, failure: Failure, strategy: Strategy, limitMillis: number) {
     this.#limitMillis = limitMillis;
-    this.#strategy = strategy;
     this.#overtimeCapsMicros = [...strategy.overtimeCapsMicros];
     this.#scenario = scenario;
     this.#failure = failure;
@@ -120,15 +118,14 @@ export class CandidateRunner {
 
   /** Whether to skip the candidate because the same seed and plan were already rejected. */
   isRejected({ seed, plan }: Candidate): boolean {
-    return this.#strategy.skipsRepeats && this.#rejected.has(JSON.stringify([seed, plan]));
+    return this.#rejected.has(JSON.stringify([seed, plan]));
   }
 
   /** Returns the candidate's run if it reproduces the failure. Pass `known` if a worker has already run it. */
   run(candidate: Candidate, known?: Outcome): FailingRun | undefined {
     if (this.isRejected(candidate)) return undefined;
     const failing = this.#count(known ?? runCandidate(this.#scenario, this.setup, candidate));
-    if (failing === undefined && this.#strategy.skipsRepeats)
-      this.#rejected.add(JSON.stringify([candidate.seed, candidate.plan]));
+    if (failing === undefined) this.#rejected.add(JSON.stringify([candidate.seed, candidate.plan]));
     return failing;
   }
 

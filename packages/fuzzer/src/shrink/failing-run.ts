@@ -19,6 +19,12 @@ export const EVENTS_PER_FAULT = 20;
  */
 const MAX_ADDED_INTERVENTIONS = 6;
 
+/** A shrinking stage that searches blindly gives up after this many rejected candidates in a row. */
+export const MAX_MISSES = 150;
+
+/** A pass must shrink the run below this fraction of its size to justify another pass. */
+const WORTHWHILE_SHARE = 0.9;
+
 /** A simplified run for the shrinker to try, which may or may not reproduce the failure. */
 export interface Candidate {
   readonly seed: string;
@@ -73,6 +79,11 @@ export type StartStage = (start: FailingRun, context: StageContext) => Stage;
 /** Returns the size that shrinking minimizes for state machines: the event count, plus a penalty for each fault. */
 export function sizeOf({ events, plan }: FailingRun): number {
   return events + EVENTS_PER_FAULT * countFaults(plan);
+}
+
+/** Whether a pass has gained enough to be worth repeating. */
+export function isMuchSmaller(run: FailingRun, before: FailingRun): boolean {
+  return sizeOf(run) < WORTHWHILE_SHARE * sizeOf(before);
 }
 
 export function isSmallEnough(run: FailingRun, { maxSize = Infinity }: Candidate): boolean {

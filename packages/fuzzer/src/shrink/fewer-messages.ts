@@ -4,6 +4,7 @@ import {
   changePlan,
   EVENTS_PER_FAULT,
   interventionsLeft,
+  MAX_MISSES,
   type Candidate,
   type FailingRun,
   type Stage,
@@ -33,16 +34,22 @@ export function* silenceLinks(start: FailingRun, { scenario, found, trace }: Sta
   return smallest;
 }
 
-/** Drops individual messages and skips individual operations, working forward through the run. */
+/**
+ * Drops individual messages and skips individual operations, working forward through the run. Gives up after
+ * `MAX_MISSES` in a row, because trying them all takes quadratic time.
+ */
 export function* dropMessages(start: FailingRun, { scenario, found, trace }: StageContext): Stage {
   const { losesMessages = true } = scenario;
   let smallest = start;
   let all = interventionsOn(trace(smallest), losesMessages);
-  for (let position = 0; position < all.length && interventionsLeft(smallest, found) > 0; position += 1) {
+  let end = MAX_MISSES;
+  for (let position = 0; position < Math.min(end, all.length); position += 1) {
+    if (interventionsLeft(smallest, found) <= 0) break;
     const failing = yield without(smallest, all[position]!);
     if (failing === undefined) continue;
     smallest = failing;
     all = interventionsOn(trace(smallest), losesMessages);
+    end = position + 1 + MAX_MISSES;
   }
   return smallest;
 }

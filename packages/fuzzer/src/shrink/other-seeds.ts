@@ -4,6 +4,7 @@ import { SEEDS } from '../seed-options.ts';
 import { applyChange } from '../simpler-plan.ts';
 import {
   EVENTS_PER_FAULT,
+  MAX_MISSES,
   sizeOf,
   type Candidate,
   type FailingRun,
@@ -11,16 +12,28 @@ import {
   type StageContext,
 } from './failing-run.ts';
 
-/** A stage gives up after this many seeds in a row without a smaller run. */
-const MAX_MISSES = { otherPlans: 400, similarPlans: 300 };
+/** How many seeds in a row `tryOtherSeeds` may reject. A long run has more to gain, so it gets more tries. */
+const MISSES = { min: 50, perEvent: 0.5, max: 400 };
 /** To be accepted, another seed must fail in at most 80% as many events as the smallest failing run so far. */
 const MAX_SHARE = 0.8;
+/** Setting up a run takes about as long as this many events, so ending it any sooner saves little. */
+const SHORT_RUN_EVENTS = 300;
 
 /** Tries the scenario's other seeds, each with its own plan. */
 export function tryOtherSeeds(start: FailingRun): Stage {
-  return trySeeds(start, MAX_MISSES.otherPlans, ({ events }, turn) =>
-    turn < SEEDS ? { seed: String(turn), plan: undefined, maxEvents: Math.floor(MAX_SHARE * events) } : undefined,
-  );
+  const maxMissesFor = ({ events }: FailingRun): number => Math.min(MISSES.max, MISSES.min + events * MISSES.perEvent);
+  return trySeeds(start, maxMissesFor, ({ events }, turn) => {
+    const maxEvents = limitFreshRun(Math.floor(MAX_SHARE * events));
+    return turn < SEEDS ? { seed: String(turn), plan: undefined, maxEvents } : undefined;
+  });
+}
+
+/**
+ * Returns the event limit for a run that draws its own faults, and is only of use if it fails within `maxEvents`. Short
+ * runs find about as many failures per event as long ones and gain more when they do, so long runs are cut to a third.
+ */
+export function limitFreshRun(maxEvents: number): number {
+  return Math.min(maxEvents, SHORT_RUN_EVENTS + Math.floor(maxEvents / 3));
 }
 
 /**
@@ -29,12 +42,16 @@ export function tryOtherSeeds(start: FailingRun): Stage {
  */
 export function trySimilarPlans(start: FailingRun, { scenario, newSeed }: StageContext): Stage {
   let variants = { of: start, plans: listVariants(scenario, start) };
-  return trySeeds(start, MAX_MISSES.similarPlans, (smallest, turn) => {
-    if (variants.of !== smallest) variants = { of: smallest, plans: listVariants(scenario, smallest) };
-    const plan = variants.plans[turn % variants.plans.length]!;
-    const maxEvents = sizeOf(smallest) - EVENTS_PER_FAULT * countFaults(plan);
-    return { seed: newSeed(), plan, maxEvents, maxSize: sizeOf(smallest) - 1 };
-  });
+  return trySeeds(
+    start,
+    () => MAX_MISSES,
+    (smallest, turn) => {
+      if (variants.of !== smallest) variants = { of: smallest, plans: listVariants(scenario, smallest) };
+      const plan = variants.plans[turn % variants.plans.length]!;
+      const maxEvents = sizeOf(smallest) - EVENTS_PER_FAULT * countFaults(plan);
+      return { seed: newSeed(), plan, maxEvents, maxSize: sizeOf(smallest) - 1 };
+    },
+  );
 }
 
 function listVariants(scenario: Scenario, run: FailingRun): Plan[] {
@@ -44,15 +61,15 @@ function listVariants(scenario: Scenario, run: FailingRun): Plan[] {
   return [plan, ...withFewerFaults, ...simplified];
 }
 
-/** Tries candidates until `maxMisses` in a row are rejected or `candidateFor` runs out. */
+/** Tries candidates until too many in a row are rejected or `candidateFor` runs out. */
 export function* trySeeds(
   start: FailingRun,
-  maxMisses: number,
+  maxMissesFor: (smallest: FailingRun) => number,
   candidateFor: (smallest: FailingRun, turn: number) => Candidate | undefined,
 ): Stage {
   let smallest = start;
   let misses = 0;
-  for (let turn = 0; misses < maxMisses; turn += 1) {
+  for (let turn = 0; misses < maxMissesFor(smallest); turn += 1) {
     const candidate = candidateFor(smallest, turn);
     if (candidate === undefined) break;
     const failing = yield candidate;

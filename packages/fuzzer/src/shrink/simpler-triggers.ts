@@ -6,21 +6,19 @@ import type { Plan, Trigger } from '@barksim/sim-core';
 import { applyChange } from '../simpler-plan.ts';
 import {
   firstFailing,
+  isMuchSmaller,
   sizeOf,
   withoutParts,
-  type Candidate,
   type FailingRun,
   type Stage,
   type StageContext,
   type StartStage,
 } from './failing-run.ts';
-import { trySeeds } from './other-seeds.ts';
+import { limitFreshRun, trySeeds } from './other-seeds.ts';
 
 /** Number of extra seeds to try for each change, after the smallest run's own seed. */
 const SEEDS_PER_CHANGE = 12;
 const MAX_MISSES_WITH_SAME_TRIGGERS = 80;
-/** A pass must shrink the run below this fraction of its size to justify another pass. */
-const WORTHWHILE_SHARE = 0.95;
 
 type Change = (plan: Plan) => Plan | undefined;
 type OtherSeeds = () => readonly string[];
@@ -34,7 +32,7 @@ export function* shrinkTriggers(start: FailingRun): Generator<StartStage, Failin
   for (let hasGained = true; hasGained && best.plan.drawn !== undefined;) {
     let smallest = best;
     for (const stage of [simplifyTriggers, simplifyTriggeredSettings, trySameTriggers]) smallest = yield stage;
-    hasGained = sizeOf(smallest) < WORTHWHILE_SHARE * sizeOf(best);
+    hasGained = isMuchSmaller(smallest, best);
     if (sizeOf(smallest) <= sizeOf(best)) best = smallest;
     else yield () => firstFailing(best, []);
   }
@@ -90,10 +88,15 @@ function* simplifyTriggeredSettings(start: FailingRun, context: StageContext): S
 
 /** Looks for a seed where the same triggers cause the violation with fewer events or faults. */
 function trySameTriggers(start: FailingRun, { newSeed }: StageContext): Stage {
-  return trySeeds(start, MAX_MISSES_WITH_SAME_TRIGGERS, (smallest) => {
-    const plan = asDrawn(smallest.plan);
-    return plan && { seed: newSeed(), plan, ...limitsOf(sizeOf(smallest) - 1) };
-  });
+  return trySeeds(
+    start,
+    () => MAX_MISSES_WITH_SAME_TRIGGERS,
+    (smallest) => {
+      const plan = asDrawn(smallest.plan);
+      const maxSize = sizeOf(smallest) - 1;
+      return plan && { seed: newSeed(), plan, maxEvents: limitFreshRun(maxSize), maxSize };
+    },
+  );
 }
 
 function newSeedsOf({ newSeed }: StageContext): OtherSeeds {
@@ -109,8 +112,8 @@ function* tryChange(start: FailingRun, otherSeeds: OtherSeeds, change: Change): 
   const before = asDrawn(start.plan);
   const plan = before && change(before);
   if (plan === undefined || JSON.stringify(plan) === JSON.stringify(before)) return start;
-  const limits = limitsOf(Math.ceil(1.2 * sizeOf(start)));
-  const candidates = [start.seed, ...otherSeeds()].map((seed) => ({ seed, plan, ...limits }));
+  const maxSize = Math.ceil(1.2 * sizeOf(start));
+  const candidates = [start.seed, ...otherSeeds()].map((seed) => ({ seed, plan, maxEvents: maxSize, maxSize }));
   return yield* firstFailing(start, candidates);
 }
 
@@ -120,8 +123,4 @@ function* tryChange(start: FailingRun, otherSeeds: OtherSeeds, change: Change): 
  */
 export function asDrawn({ drawn, ...plan }: Plan): Plan | undefined {
   return drawn && { ...plan, ...drawn };
-}
-
-function limitsOf(maxSize: number): Pick<Candidate, 'maxEvents' | 'maxSize'> {
-  return { maxEvents: maxSize, maxSize };
 }

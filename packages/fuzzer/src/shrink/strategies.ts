@@ -12,7 +12,15 @@ import {
   type Scenario,
 } from '@barksim/sim-core';
 import { startEarlier } from './earlier-times.ts';
-import { changePlan, sizeOf, type Candidate, type FailingRun, type Stage, type StartStage } from './failing-run.ts';
+import {
+  changePlan,
+  isMuchSmaller,
+  sizeOf,
+  type Candidate,
+  type FailingRun,
+  type Stage,
+  type StartStage,
+} from './failing-run.ts';
 import { targetByTime, endAfterEffects, removeUnused } from './fault-effects.ts';
 import {
   keepOneFault,
@@ -49,8 +57,6 @@ export interface Strategy {
   readonly maxShareOfStage: number;
   /** The CPU time limit that goes with the default budget. */
   readonly limitMillis: number;
-  /** Whether to skip candidates that were already rejected. */
-  readonly skipsRepeats: boolean;
   /** Returns a run's cost against the budget. `report` is undefined if the run threw or timed out. */
   costOf(report: RunReport | undefined, maxEvents: number): number;
   /** Returns the number of events within which a candidate must fail. `found` is the original run. */
@@ -74,7 +80,7 @@ export function chooseStrategy(scenario: Scenario, { inputs, schedule, sharedSee
 /** Generating a plan and setting up its run takes about as long as simulating this many events. */
 const EVENTS_PER_RUN = 1_000;
 
-const REPEATED_STAGES: readonly StartStage[] = [
+const SIMPLIFYING_STAGES: readonly StartStage[] = [
   removeInputs,
   shortenPauses,
   removeKinds,
@@ -82,9 +88,6 @@ const REPEATED_STAGES: readonly StartStage[] = [
   removeWork,
   simplifySettingsWithLosses,
   removeFaults,
-  trySimilarPlans,
-  silenceLinks,
-  dropMessages,
 ];
 
 /** The strategy for state machines. Their reports list individual messages, so it minimizes the event count. */
@@ -96,10 +99,14 @@ const FEWEST_EVENTS: Strategy = {
       // A run can't be changed while it is tied to its recorded schedule.
       if (smallest.plan.schedule !== undefined) return;
       if (smallest.plan.drawn !== undefined) smallest = yield* shrinkTriggers(smallest);
-      for (let before = Infinity; smallest.events < before;) {
-        before = smallest.events;
-        for (const stage of REPEATED_STAGES) smallest = yield stage;
-      }
+      for (const stage of SIMPLIFYING_STAGES) smallest = yield stage;
+      let searched: FailingRun;
+      // Other seeds only deserve another try if the run has changed a lot since they gave up.
+      do {
+        smallest = searched = yield trySimilarPlans;
+        for (const stage of [...SIMPLIFYING_STAGES, silenceLinks, dropMessages]) smallest = yield stage;
+      } while (isMuchSmaller(smallest, searched));
+      yield removeKinds;
       yield removeFaults;
       yield (run) => simplifyFaults(run);
       yield simplifySurvivors;
@@ -111,7 +118,6 @@ const FEWEST_EVENTS: Strategy = {
   minRuns: 0,
   maxShareOfStage: 0.25,
   limitMillis: 600_000,
-  skipsRepeats: false,
   // A run only exceeds `maxEvents` in overtime, in which case it will probably be accepted.
   costOf: (report, maxEvents) => Math.min(report?.events ?? 0, maxEvents) + EVENTS_PER_RUN,
   // Don't limit events when dropping a capture's schedule, because nothing else can shrink until it is gone.
@@ -154,7 +160,6 @@ const fewestFaults = (work: PlannedWork | undefined): Strategy => ({
   minRuns: 40,
   maxShareOfStage: 0.4,
   limitMillis: 120_000,
-  skipsRepeats: true,
   costOf(report) {
     if (report === undefined) return EVENTS_PER_BROKEN_RUN;
     const nodes = Object.values(report.tested.nodes).flatMap((group) => Object.values(group));
