@@ -386,23 +386,24 @@ async function explainFirstFailures(
   return { failures, smallFiles };
 }
 
-/** Writes an HTML page for each finding. `view` makes one for any other seed. */
+/**
+ * Writes an HTML page with each finding's smallest run. `view` adds the original run, which is slow to explain, and
+ * makes a page for any other seed.
+ */
 async function writePages(
   plan: FuzzPlan,
   { result, files, smallFiles, harm }: Pick<CampaignReport, 'result' | 'files' | 'smallFiles' | 'harm'>,
   recordings: ExplainOptions['recordings'],
 ): Promise<void> {
   const { terminal } = plan;
-  // For scenarios with processes, skip the unshrunk run, which is slow to render. `view` still shows both runs.
-  const runsPerPage = hasCostlyRuns(plan.scenario) ? 1 : 2;
   const named = failuresByTitle(result).map(([first]) => first);
   const keys = named.filter(({ failure }) => failure !== undefined).map(keyOfFailure);
   const saved = keys.map((key) => ({ file: files.get(key), smallFile: smallFiles.get(key) }));
   for (const { file, smallFile } of [...saved, ...(harm?.found ? [harm.found] : [])]) {
     if (file === undefined || plan.signal.aborted) continue;
     try {
-      const shown = [smallFile ?? [], file].flat().slice(0, runsPerPage) as [string];
-      const page = await renderFailurePage(terminal, plan, shown, { isFresh: true, recording: recordings?.get(file) });
+      const earlierWork = { isFresh: true, recording: recordings?.get(file) };
+      const page = await renderFailurePage(terminal, plan, [smallFile ?? file], earlierWork);
       writeAtomically(pageFileOf(file), page);
     } catch (error) {
       printError(terminal, printable(`barksim: cannot write the page for ${file}: ${describeError(error)}`));
