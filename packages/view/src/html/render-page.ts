@@ -65,5 +65,5 @@ function renderVerdict(violation: ReportedViolation | undefined): string {
 }
 
 function renderData(id: string, text: string): string {
-  return `<script type="text/plain" id="${id}">${gzipSync(text, { level: 9 }).toString('base64')}</script>`;
+  return `<script type="text/plain" id="${id}">${gzipSync(text).toString('base64')}</script>`;
 }

@@ -8,14 +8,19 @@ import { isExposing, trackStops } from '@barksim/processes';
 import { registerTypeScriptHooks } from '@barksim/project';
 import type { Scenario } from '@barksim/sim-core';
 
-/** The synchronous module hooks API, which Node.js 20 lacks. */
-const { registerHooks } = module as { registerHooks?: (hooks: object) => void };
+/** The synchronous module hooks API and the compile cache, which Node.js 20 lacks. */
+const { registerHooks, enableCompileCache } = module as {
+  registerHooks?: (hooks: object) => void;
+  enableCompileCache?: () => void;
+};
 
 // Discard the scenario's output. The main thread already showed it, and every execution here would repeat it.
 globalThis.console = new Console(new Writable({ write: (_chunk, _encoding, done) => done() }));
 
 const data = { tracksReads: isTracingThread() };
-if (!data.tracksReads) {
+// A thread doesn't inherit the compile cache. A trace is so short that compiling the modules would be most of its time.
+if (data.tracksReads) enableCompileCache?.();
+else {
   // Escape analysis optimizes scopes away, which would leave the inspector with no variables to show.
   v8.setFlagsFromString('--no-turbo-escape');
   if (Number.parseInt(process.versions.v8) >= 13) v8.setFlagsFromString('--no-maglev-escape-analysis');
