@@ -102,6 +102,21 @@ describe('a campaign', () => {
     expect(alone.failures[0]).toEqual(first);
   });
 
+  it('reports a violation before it runs the seed again, and its verdict without shrinking', async () => {
+    const build = vi.fn(tokenRing.build);
+    let buildsAtViolation = 0;
+    const result = await runCampaign({
+      scenario: { ...tokenRing, build },
+      seeds: firstSeeds(100),
+      run: { bug: 'D1' },
+      bail: true,
+      onViolation: () => (buildsAtViolation = build.mock.calls.length),
+    });
+    expect(verdictOf(result)).toBe('violation');
+    // One build repeats the run, and one lists the failure's nodes.
+    expect(build).toHaveBeenCalledTimes(buildsAtViolation + 2);
+  });
+
   it.each([1, 2])(
     'gives the same result with %i workers as without, and reports in seed order',
     SLOW,

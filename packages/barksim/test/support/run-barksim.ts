@@ -32,8 +32,8 @@ export interface InProcessOptions extends RunOptions {
   readonly cache?: string;
   /** The program name in printed commands. Default: `barksim`. */
   readonly commandName?: string;
-  /** Streams for interacting with the command. They replace `input` and the collected standard output. */
-  readonly streams?: { readonly stdin: PassThrough; readonly stdout: PassThrough };
+  /** Streams for interacting with the command. They replace `input` and the collected output. */
+  readonly streams?: { readonly stdin?: PassThrough; readonly stdout?: PassThrough; readonly stderr?: Writable };
 }
 
 /** Runs a command in this process, where the code is already warm. Await it before you start another. */

@@ -1,5 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
+import { Writable } from 'node:stream';
 import { describeFailure } from '@barksim/debugger';
 import { readFailureFile, shrinkFailure } from '@barksim/fuzzer';
 import { findScenario } from '@barksim/scenarios';
@@ -90,6 +91,20 @@ describe('fuzz', () => {
     expect((await barksim(['replay', first.file])).stdout).toContain('What happened');
     const [unshrunk] = parsed(await barksim([...campaign, '--no-shrink'])).failures;
     expect(unshrunk.smallFile).toBeNull();
+  });
+
+  it('prints its verdict before it shrinks', async () => {
+    const countShrunk = (): number => filesIn('out').filter((name) => name.endsWith('.small.json')).length;
+    const shrunkAtVerdict: number[] = [];
+    const stderr = new Writable({
+      write(chunk: Buffer, _encoding, done) {
+        if (chunk.includes('1 finding in 1 seed. The full report follows.')) shrunkAtVerdict.push(countShrunk());
+        done();
+      },
+    });
+    await barksim(['fuzz', ...FAILING, '--seeds', '1', '--out', 'out'], { streams: { stderr } });
+    expect(shrunkAtVerdict).toEqual([0]);
+    expect(countShrunk()).toBe(1);
   });
 
   it('shrinks three findings in a scenario with processes, and the rest in the next campaign', SLOW, async () => {
