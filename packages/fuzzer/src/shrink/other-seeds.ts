@@ -12,8 +12,8 @@ import {
   type StageContext,
 } from './failing-run.ts';
 
-/** How many seeds in a row `tryOtherSeeds` may reject. A long run has more to gain, so it gets more tries. */
-const MISSES = { min: 50, perEvent: 0.5, max: 400 };
+/** A long run has more to gain from other seeds, so it gets more tries than `MAX_MISSES`. */
+const EXTRA_MISSES = { perEvent: 0.25, max: 250 };
 /** To be accepted, another seed must fail in at most 80% as many events as the smallest failing run so far. */
 const MAX_SHARE = 0.8;
 /** Setting up a run takes about as long as this many events, so ending it any sooner saves little. */
@@ -21,7 +21,8 @@ const SHORT_RUN_EVENTS = 300;
 
 /** Tries the scenario's other seeds, each with its own plan. */
 export function tryOtherSeeds(start: FailingRun): Stage {
-  const maxMissesFor = ({ events }: FailingRun): number => Math.min(MISSES.max, MISSES.min + events * MISSES.perEvent);
+  const maxMissesFor = ({ events }: FailingRun): number =>
+    MAX_MISSES + Math.min(EXTRA_MISSES.max, events * EXTRA_MISSES.perEvent);
   return trySeeds(start, maxMissesFor, ({ events }, turn) => {
     const maxEvents = limitFreshRun(Math.floor(MAX_SHARE * events));
     return turn < SEEDS ? { seed: String(turn), plan: undefined, maxEvents } : undefined;
