@@ -20,7 +20,7 @@ import { ALL_CHECKS, Definition, type Sample } from './definition.ts';
 import { drawPlan, drawWithoutFaults, withLiveness } from './plans/draw-plan.ts';
 import { checkExplorable, exploreScope } from './explore-scope.ts';
 import type { Groups } from './groups.ts';
-import { createLearning } from './learning.ts';
+import { createLearning } from './plans/learning.ts';
 import { allowsBranches, roundScopeOf, survivorsOf } from './plans/round-scope.ts';
 import { describeAssumptions, describeUntried } from './random-faults/explain-faults.ts';
 import type { ScenarioOptions } from './scenario-options.ts';

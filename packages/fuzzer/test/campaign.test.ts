@@ -103,7 +103,7 @@ describe('a campaign', () => {
   });
 
   it('reports a violation before it runs the seed again, and its verdict without shrinking', async () => {
-    const build = vi.fn(tokenRing.build);
+    const build = vi.fn<Scenario['build']>(tokenRing.build);
     let buildsAtViolation = 0;
     const result = await runCampaign({
       scenario: { ...tokenRing, build },
@@ -240,7 +240,7 @@ describe('a campaign', () => {
         if (streams.stream('break').int(1, 10) === 1) throw new RangeError('cluster of size 0');
         return tokenRing.draw(streams);
       },
-      drawWithoutFaults: tokenRing.draw,
+      drawWithoutFaults: (streams) => tokenRing.draw(streams),
     };
     const result = await runCampaign({ scenario: broken, seeds: firstSeeds(1_000), returnsBroken: true });
     expect(result.endedBy).toBe('broken');

@@ -72,8 +72,8 @@ export class DebugSession implements CommandContext {
   }
 
   /**
-   * Moves to the report's `look at` location, or to the violation if there isn't one. All front ends open there. Returns
-   * sentences that explain the position. `toViolation` tells the user how to get to the violation, as in `press v`. If
+   * Moves to the report's `look at` location, or to the violation if there isn't one. All front ends open there.
+   * Returns sentences that explain the position. `toViolation` says how to get to the violation, as in `press v`. If
    * the run has no violation, the debugger stays at the start.
    */
   moveToFocus(toViolation: string, story = this.target.story): string[] {

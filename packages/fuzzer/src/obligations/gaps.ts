@@ -27,7 +27,7 @@ export function gapOf({ rule, subject, missing, pending, isIsolated }: Obligatio
   };
 }
 
-/** Splits unmet obligations into gaps and remarks. A warning is only a gap with `failOnWarnings`, unless it's accepted. */
+/** Splits unmet obligations into gaps and remarks. `failOnWarnings` makes each unaccepted warning a gap. */
 export function judgeUnmet(scenario: Scenario, unmet: readonly Obligation[]): { gaps: Gap[]; remarks: Remark[] } {
   const gaps: Gap[] = [];
   const remarks: Remark[] = [];

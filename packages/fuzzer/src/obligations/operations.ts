@@ -55,8 +55,8 @@ export function operationObligations(tested: Tested, hasClients: boolean): Oblig
 }
 
 /**
- * Requires that clients read acknowledged data, also across restarts. Otherwise, a store could lose it unnoticed. A group
- * that records operations may be a client that holds no data, unless there is no other kind of group.
+ * Requires that clients read acknowledged data, also across restarts. Otherwise, a store could lose it unnoticed. A
+ * group that records operations may be a client that holds no data, unless there is no other kind of group.
  */
 export function readBackObligations(tested: Tested): Obligation[] {
   const { readBacks = {}, afterRestarts = {} } = tested;

@@ -203,7 +203,7 @@ it.each([
   expect(await judge(scenario, 40)).toBe(verdict);
 });
 
-/** Writes a new key and reads it back, forever. With a `server`, that node stores it. Otherwise, the node itself does. */
+/** Writes a new key and reads it back, forever. The `server` node stores it if there is one, or else the writer. */
 function writesNewKeys(hasServer: boolean) {
   function answer(state: any, { id, result }: any, _from: number, node: barksim.Node): void {
     if (id === state.id) node.history.ok(id, result ?? null);

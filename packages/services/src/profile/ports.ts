@@ -42,7 +42,7 @@ export function finishIfPortsHold(run: OpenRun, setup: PortSetup): RunReport | u
   return Object.entries(listPorts(run, setup)).every(isKnown) ? report : undefined;
 }
 
-/** Starts the servers without the test process, because a port that only opens in response to a request doesn't count. */
+/** Starts the servers without the test process, because a port that only opens for a request doesn't count. */
 export function findPorts(setup: PortSetup): Ports {
   const { scenario, plan, cluster } = setup;
   const buildWithoutChecks: Scenario['build'] = () => {

@@ -10,7 +10,7 @@ import {
   formatTraceLines,
   PLAIN,
   exportFailure,
-  payloadDescriberOf,
+  RunNodes,
   withStory,
   type RunActivity,
 } from '@barksim/debugger';
@@ -321,7 +321,8 @@ describe('a failure', () => {
     expect(storyIn(failure).join()).toContain('its handler got as far as server.ts:5');
     const lines: TraceLine[] = [];
     await callFromEventLoop(() => runSeed(scenario, '1', { trace: (line) => lines.push(line) }));
-    const options = { style: PLAIN, width: 100, nodeNames: [], describe: payloadDescriberOf(scenario, failure) };
+    const { describePayload } = new RunNodes(scenario, failure.plan, undefined);
+    const options = { style: PLAIN, width: 100, nodeNames: [], describe: describePayload };
     expect(formatTraceLines(lines, options).join('\n')).toMatch(/server <- client {2}data {2}PUT \/orders$/m);
   });
 

@@ -13,9 +13,9 @@ import {
   type RunReport,
   type Scenario,
 } from '@barksim/sim-core';
-import type { Definition } from './definition.ts';
-import { drawProfilingPlan } from './plans/draw-plan.ts';
-import { runProfiling, type ProfilingSetup } from './profiling-run.ts';
+import type { Definition } from '../definition.ts';
+import { drawProfilingPlan } from './draw-plan.ts';
+import { runProfiling, type ProfilingSetup } from '../profiling-run.ts';
 
 /** State machines set their timers soon after booting, so this much of a run is enough to learn their timeouts. */
 const EARLY_MICROS: Micros = 2 * SECOND;
