@@ -65,7 +65,7 @@ it.each<[object, string]>([
 const BULK = 'word '.repeat(40).trim();
 
 /** Returns the lines that a report prints for one event, without their margins. */
-function linesOf(sentences: readonly StoryLineParts[], showsDetails = false): string[] {
+function linesOf(sentences: readonly StoryLineParts[], showsDetails?: boolean): string[] {
   const lines = sentences.map((parts) => ({ eventIndex: 1, atMicros: 0, text: inWords(parts), parts }));
   const [, ...rows] = formatStory({ lines, nodes: [] }, PLAIN, 80, showsDetails);
   return rows.flatMap((row) => row.split('\n')).map((line) => line.slice('  #1  0.000000s  '.length));
@@ -75,6 +75,13 @@ it('abbreviates an event before it cuts anything', () => {
   const text = `n1 handles put {${BULK}} from n2: count 0 → 1`;
   const abbreviations = [{ long: ` {${BULK}}`, short: '' }];
   expect(linesOf([{ text, abbreviations }])).toEqual(['n1 handles put from n2: count 0 → 1']);
+});
+
+it('suggests --details only if it has shortened an event', () => {
+  const lastLineOf = (text: string): string | undefined =>
+    formatStory({ lines: [{ eventIndex: 1, atMicros: 0, text }], nodes: [] }, PLAIN, 80, false).at(-1);
+  expect(lastLineOf(BULK)).toContain('Add --details');
+  expect(lastLineOf('n1 starts')).toContain('n1 starts');
 });
 
 it("keeps a long event's source location, result and remarks within two lines", () => {

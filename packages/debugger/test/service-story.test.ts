@@ -287,7 +287,8 @@ it('treats a missing number as a lost item only in a list', () => {
 });
 
 it('describes a deploy as beginning, because the signal is sent later', () => {
-  expect(faultInWords({ kind: 'deploy', nodes: [0], at: 0, graceMicros: 2_651_006 }, ['shop'])).toContain(
+  const deploy = { kind: 'deploy', nodes: [0], at: 0, graceMicros: 2_651_006 } as const;
+  expect(faultInWords(deploy, ['shop'], findFaultDefinition('deploy'))).toContain(
     'a deploy of shop begins: SIGTERM, then SIGKILL 2.651s later',
   );
 });

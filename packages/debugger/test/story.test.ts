@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { failureOf, runSeed, type AnyProgram, type Narrator, type Scenario, type SourcePlace } from '@barksim/sim-core';
-import * as plainNarrator from '../src/model/plain-narrator.ts';
+import { Narration } from '../src/model/narration.ts';
 import { storyInLines } from '../src/report/story-text.ts';
 import { withStory } from '../src/story/build-story.ts';
 import { CONSTANT_NETWORK, relayScenario } from './support/relay-scenario.ts';
@@ -283,12 +283,10 @@ describe('the story of a state machine without a narrator', () => {
   ])('keeps its lines and its nodes if every sentence %s', (_claim, predicate) => {
     const scenarios = [quiet, relay, forgetful];
     const usual = scenarios.map(choiceOf);
-    const { narrateLine } = plainNarrator;
-    const reworded = vi
-      .spyOn(plainNarrator, 'narrateLine')
-      .mockImplementation((node, ...rest) =>
-        narrateLine(node, ...rest).map((sentence) => ({ ...sentence, text: node + predicate })),
-      );
+    const reworded = vi.spyOn(Narration.prototype, 'sentencesIn').mockImplementation(function (this: Narration, index) {
+      const sentences = this.sentences.filter(({ eventIndex }) => eventIndex === index);
+      return sentences.map((sentence) => ({ ...sentence, text: sentence.node + predicate }));
+    });
     onTestFinished(() => reworded.mockRestore());
     expect(scenarios.map(choiceOf)).toEqual(usual);
     expect(reworded).toHaveBeenCalled();

@@ -130,7 +130,7 @@ describe('following a value', () => {
       'server handles write {value: "v2"} from client: value "v1" → "v2"; sends answer {value: null} to client ' +
         '[stores "v2"; confirms "v2"]',
       'client: op2 (write "v2" -> ok)',
-      'server handles its retry timer: value "v2" → "v1" [stores "v1"; overwrites "v2"]',
+      'server handles its retry timer: value "v2" → "v1" [overwrites "v2"]',
       'server handles read from client: sends answer {value: "v1"} to client',
       'client: op3 (read -> "v1")',
     ]);

@@ -92,7 +92,7 @@ describe('a failure file', () => {
     const file = path.join(directory, 'old.json');
     fs.writeFileSync(
       file,
-      edited((content) => void Object.assign(content, { version: 1 })),
+      edited((content) => void Object.assign(content, { version: 1, lastEvents: [] })),
     );
     expect(readFailureFile(file)).toEqual(failure);
   });

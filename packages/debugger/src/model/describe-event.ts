@@ -80,7 +80,11 @@ function describeSystemEvent(nodes: RunNodes, { kind, type, data }: TraceLine): 
 }
 
 /** Describes a fault, such as `Fault (crash) on n1 until 1.500000s`. */
-export function faultInWords(fault: Fault, nodeNames: readonly string[], definition?: FaultDefinition): string {
+export function faultInWords(
+  fault: Fault,
+  nodeNames: readonly string[],
+  definition: FaultDefinition | undefined,
+): string {
   const namesOf = (targets: readonly Target[]): string =>
     targets.map((target) => (typeof target === 'number' ? nodeNames[target] : target)).join(', ');
   const words = definition?.inWords?.(fault, namesOf);

@@ -29,7 +29,7 @@ const TRACE_BACK = 'to trace it back, open the run with `barksim debug` and ente
  * isn't one.
  *
  * @example
- * import { describeFailure } from 'barksim';
+ * import { describeFailure, readFailureFile } from 'barksim';
  *
  * console.log(describeFailure(readFailureFile('failure.json'), 'npx barksim replay failure.json'));
  */

@@ -20,7 +20,7 @@ export interface ScreenOptions {
 }
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
-/** ECMA-48 and xterm escape codes, which all common terminals support.   The first two switch screens. */
+/** ECMA-48 and xterm escape codes, which all common terminals support. The first two switch screens. */
 const ENTER = '\u001B[?1049h\u001B[?25l';
 const LEAVE = '\u001B[?25h\u001B[?1049l';
 const CLEAR_TO_END_OF_LINE = '\u001B[K';

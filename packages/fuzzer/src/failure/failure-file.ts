@@ -117,5 +117,6 @@ export function replaceFailureFile(file: string, failure: Failure): string {
  * const { seed, violation } = readFailureFile('failure.json');
  */
 export function readFailureFile(file: string): Failure {
-  return readVersionedFile(file, FORMAT) as Failure;
+  const { lastEvents: _obsolete, ...failure } = readVersionedFile(file, FORMAT) as Failure & { lastEvents?: unknown };
+  return failure;
 }

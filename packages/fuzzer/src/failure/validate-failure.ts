@@ -44,7 +44,7 @@ const story = fields(
     ),
     nodes: listOf(fields({ name: text, text })),
   },
-  { overlap: listOf(text), disk: listOf(text), assumptions: listOf(text), focus, traceBack: text },
+  { overlap: listOf(text), disk: listOf(text), assumptions: listOf(text), focus, traceBack: text, rival: focus },
 );
 
 const nodeNumbers = listOf(count);
@@ -122,6 +122,7 @@ export const FAILURE_FILE = fields(
     isCheckListed: trueOrFalse,
     recordingsWithCredentials: listOf(text),
     withheldRecordings: listOf(text),
+    lastEvents: anything,
     starvation: anything,
     story,
   },

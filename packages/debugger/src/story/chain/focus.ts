@@ -97,8 +97,10 @@ function markOf(fact: Fact, run: FactsOfRun): Mark {
 function nameTrigger({ node, change, event: { header } }: StepFact, { steps }: FactsOfRun): string | undefined {
   if (change.hasBooted) return 'a restart';
   const { kind, type } = header;
-  if (steps.isProcess(node))
-    return (kind === 'message' && steps.model.nodes.nameMessage(header, () => '')) || undefined;
+  if (steps.isProcess(node)) {
+    const name = kind === 'message' ? steps.model.nodes.nameMessage(header) : type;
+    return name === type ? undefined : name;
+  }
   if (kind === 'sync') return 'a finished sync';
   return kind === 'timer' ? `the ${type} timer` : type;
 }
