@@ -43,3 +43,11 @@ it('a run that is cut short provides no profile', () => {
   runSeed(scenario, NO_FAULTS, { untilMicros: 1_000 });
   expect(scenario.learning!.profile).toBeUndefined();
 });
+
+it('a check that fails early does not shorten the profile', () => {
+  const { scenario } = pinging({ checks: [always('early', (_nodes: any, { atMicros }: any) => atMicros < 1_000)] });
+  const passing = pinging({ checks: [] }).scenario;
+  expect(runSeed(scenario, NO_FAULTS).verdict).toBe('violation');
+  expect(learnAndDraw(scenario, '1')).toEqual(learnAndDraw(passing, '1'));
+  expect(scenario.learning!.repeatProfilingRun()).toMatchObject(scenario.learning!.profile!.profilingRun);
+});

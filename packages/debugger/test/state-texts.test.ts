@@ -69,8 +69,10 @@ it('shifting a long array counts as one change', () => {
   expect(render({ queue }, [[{ queue: structuredClone(queue.slice(1)) }]])).toBe('queue drops {id: 0} at index 0');
 });
 
-it("omits a record's unchanged fields", () => {
+it("omits a record's unchanged fields and the middle of a long path", () => {
   expect(render({ at: { x: 0, y: 0, z: 0 } }, [[{ at: { x: 1, y: 1, z: 0 } }]])).toBe('at.x 0 → 1, at.y 0 → 1');
+  const nest = (end: number): object => Array.from({ length: 60 }).reduce<object>((a) => ({ a }), { end });
+  expect(render(nest(0), [[nest(1)]])).toBe('a.a.a.a…a.a.a.end 0 → 1');
 });
 
 it("a Map's key may be an object", () => {
@@ -86,9 +88,12 @@ it('a change inside an item shows the part that differs', () => {
 });
 
 it('strings that only move up in a list do not count as changed', () => {
-  expect(render({ members: ['a', 'b', 'c'] }, [[{ members: ['a', 'c'] }]])).toBe(
-    'members ["a", "b", "c"] → ["a", "c"]',
-  );
+  expect(render({ members: ['a', 'b', 'c'] }, [[{ members: ['a', 'c'] }]])).toBe('members drops "b" at index 1');
+});
+
+it('an insertion at the front of a list does not read like an edit', () => {
+  const [first, second] = [1, 2].map((stamp) => ({ stamp, key: 'x' }));
+  expect(render({ log: [first] }, [[{ log: [second, first] }]])).toBe('log gains {stamp: 2, key: "x"} at index 0');
 });
 
 it('a JSON datagram reads like a message, with short UUIDs', () => {

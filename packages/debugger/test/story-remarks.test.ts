@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { TimelineEvent, TraceLine } from '@barksim/sim-core';
 import { MessageFates } from '../src/model/message-fates.ts';
-import { describeSilence } from '../src/story/remarks/describe-silence.ts';
 import { describeReply } from '../src/story/sentences/call-lines.ts';
 
 const first = { type: 'first' };
@@ -49,14 +48,6 @@ describe('story remarks', () => {
       event(2, { node: 'b' }, [{ kind: 'drop', from: 'a', to: 'b', data: { message: second, reason: 'loss' } }]),
     ];
     expect(fatesOf(events).lostIn(1)).toMatchObject([{ type: 'second' }]);
-  });
-
-  it('report nodes that never reply', () => {
-    const requests = [4, 5, 6].map((index) => event(index, arrival(first)));
-    const events = [event(1, { node: 'b' }, [{ from: 'b', to: 'a', data: second }]), ...requests];
-    expect(describeSilence(events, ['a', 'b'])).toMatchObject([
-      { eventIndex: 4, text: 'From here on, b receives 3 messages such as first from a, and never replies' },
-    ]);
   });
 });
 

@@ -19,4 +19,5 @@ export type { DataSource, IdVariant, Row, Snapshot, Tables } from './serial-runs
 export { noteFailedRace, prepareSnapshots, readSnapshot } from './serial-runs/snapshots/read-snapshot.ts';
 export type { ServiceStatus } from './watch/service-status.ts';
 export type { ConfiguredProgram, ReplicatedProgram } from './faults/targeting/fault-targets.ts';
+export type { ListeningProgram } from './profile/ports.ts';
 export { LastOutput } from './watch/last-output.ts';

@@ -21,6 +21,8 @@ export function watchFields(checkers: readonly Checker[], groupOf: (node: NodeId
   const groups = new Map<string, GroupFields>();
   /** Nonexistent fields that checks read on the node itself rather than on its state, such as `node.up`. */
   const missingOnNodes = new Set<string>();
+  /** One proxy per state, so that conditions can compare states by identity. */
+  const watchedStates = new WeakMap<object, object>();
   let isDisturbed = false;
 
   function fieldsOf(node: NodeId): GroupFields {
@@ -31,9 +33,13 @@ export function watchFields(checkers: readonly Checker[], groupOf: (node: NodeId
 
   function watchNode(node: NodeView): NodeView {
     const { read } = fieldsOf(node.id);
+    function watchState(state: object): object {
+      if (!watchedStates.has(state)) watchedStates.set(state, recordMissing(state, read));
+      return watchedStates.get(state)!;
+    }
     const withState = new Proxy(node, {
       get: (_, key: keyof NodeView) =>
-        key === 'state' && node.state?.constructor === Object ? recordMissing(node.state, read) : node[key],
+        key === 'state' && node.state?.constructor === Object ? watchState(node.state) : node[key],
     });
     return recordMissing(withState, missingOnNodes);
   }

@@ -21,11 +21,13 @@ import { runProfiling, type ProfilingSetup } from '../profiling-run.ts';
 const EARLY_MICROS: Micros = 2 * SECOND;
 
 export function createLearning(definition: Definition, findScenario: () => Scenario): Learning {
-  const drawPlan = (profile?: Profile): Plan =>
-    callOptions(definition.locate, () => drawProfilingPlan(definition, profile));
+  function drawPlan(profile?: Profile, skipsChecks = profile?.skipsChecks): Plan {
+    const plan = callOptions(definition.locate, () => drawProfilingPlan(definition, profile));
+    return skipsChecks === true ? { ...plan, skipsChecks } : plan;
+  }
 
-  function createSetup(): ProfilingSetup {
-    const plan = drawPlan();
+  function createSetup(skipsChecks?: boolean): ProfilingSetup {
+    const plan = drawPlan(undefined, skipsChecks);
     return { scenario: findScenario(), plan, cluster: definition.clusterFor(plan) };
   }
 
@@ -37,7 +39,11 @@ export function createLearning(definition: Definition, findScenario: () => Scena
 
   function learn(setup: ProfilingSetup): RunReport | undefined {
     const { profile, report } = definition.extension?.learn(setup) ?? runProfiling(setup, findEarlyEnd(setup));
-    definition.learned = profile;
+    const { settings, skipsChecks = false } = setup.plan;
+    const hasChecks = !skipsChecks && definition.checksFor(settings).checkers.length > 0;
+    // A check that fails ends the run, so the profile would lack everything that the nodes do later.
+    if (hasChecks && report?.verdict === 'violation') learn(createSetup(true));
+    else definition.learned = { ...profile, ...(skipsChecks && { skipsChecks }) };
     return report;
   }
 
@@ -64,7 +70,8 @@ export function createLearning(definition: Definition, findScenario: () => Scena
     repeatProfilingRun() {
       const known = definition.learned!;
       const report = runSeed(findScenario(), NO_FAULTS, { plan: drawPlan(known) });
-      if (report.fingerprint !== known.profilingRun.fingerprint) definition.extension?.forget(createSetup());
+      if (report.fingerprint !== known.profilingRun.fingerprint)
+        definition.extension?.forget(createSetup(known.skipsChecks));
       return report;
     },
   };

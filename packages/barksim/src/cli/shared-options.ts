@@ -19,7 +19,7 @@ export const OUT_OPTION = {
 
 export const DETAILS_OPTION = {
   type: 'boolean',
-  describe: 'Print events in full, and tables of nodes, checks, faults and coverage',
+  describe: 'Print longer events, and tables of nodes, checks, faults and coverage',
 } as const;
 
 export const COVERAGE_OPTION = {

@@ -80,7 +80,7 @@ export class EventView {
   #describeNodes(event: number, name?: string): DebugProtocol.Variable[] {
     const world = this.#cursor.timeline.worldAt(event);
     const nodes = nodeStatuses(world).flatMap(({ node, status }, id) => {
-      if (node !== (name ?? node)) return [];
+      if (name !== undefined && node !== name) return [];
       const state = world.results.secrets.mask(shownState(world.nodes[id]!));
       return variable(node, status, this.#variables.addValue(state, { node, path: [] }));
     });

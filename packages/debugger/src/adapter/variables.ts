@@ -44,13 +44,13 @@ export class Variables {
   addValue(value: unknown, place?: StatePlace): number {
     const describe = ([key, child]: readonly [unknown, unknown]): DebugProtocol.Variable => {
       const childPlace = place && { ...place, path: [...place.path, key as string] };
-      const reference = isObject(child) && partsOf(child).length > 0 ? this.addValue(child, childPlace) : 0;
+      const reference = isObject(child) && entriesOf(child).length > 0 ? this.addValue(child, childPlace) : 0;
       return {
         ...variable(String(key), inOneLine(child, VALUE_WIDTH), reference),
         ...(childPlace && { evaluateName: `state ${childPlace.node} ${formatPath(childPlace.path)}` }),
       };
     };
-    return isObject(value) ? this.add(() => partsOf(value).map(describe), place) : 0;
+    return isObject(value) ? this.add(() => entriesOf(value).map(describe), place) : 0;
   }
 
   childrenOf(reference: number): Children {
@@ -62,4 +62,8 @@ export class Variables {
     const place = this.#containers.get(reference)?.place;
     return place && { ...place, path: [...place.path, toKey(name)] };
   }
+}
+
+function entriesOf(value: object): readonly (readonly [unknown, unknown])[] {
+  return ArrayBuffer.isView(value) ? Object.entries(value) : partsOf(value);
 }

@@ -102,7 +102,14 @@ function intervene(timeline: Timeline, change: EventChange): ChangedPlan {
 
 /** `handled` names the message or timer, and the nodes involved. */
 function describe(change: EventChange, handled: string): string {
-  if (change.action === 'delay') return `with ${handled} ${formatMicros(change.delayMicros)} later`;
-  if (change.action === 'fire') return `with ${handled} fired immediately`;
-  return change.action === 'drop' ? `without ${handled}` : `with a second copy of ${handled}`;
+  switch (change.action) {
+    case 'drop':
+      return `without ${handled}`;
+    case 'delay':
+      return `with ${handled} ${formatMicros(change.delayMicros)} later`;
+    case 'duplicate':
+      return `with a second copy of ${handled}`;
+    case 'fire':
+      return `with ${handled} fired immediately`;
+  }
 }

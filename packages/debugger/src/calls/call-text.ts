@@ -125,7 +125,11 @@ export function describeCall(call: RunCall, activity: RunActivity, { palette, wi
   ];
 }
 
-/** Reads a source file's lines. Returns none if it doesn't exist, for example if it's only on a simulated disk. */
+/** Reads a source file's lines. Returns none if it can't be read, for example if it's only on a simulated disk. */
 export function readSource(file: string): string[] {
-  return fs.existsSync(file) ? fs.readFileSync(file, 'utf8').split(/\r?\n/) : [];
+  try {
+    return fs.readFileSync(file, 'utf8').split(/\r?\n/);
+  } catch {
+    return [];
+  }
 }

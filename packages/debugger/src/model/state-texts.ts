@@ -1,7 +1,7 @@
 /** Generic descriptions of what a handler did and of a node's state, for protocols that don't provide their own. */
 import { counted, type StoryLineParts, type TraceLine } from '@barksim/sim-core';
 import type { StatePath } from '@barksim/sim-core/internal';
-import { formatPath, maskAt } from '../rendering/paths.ts';
+import { formatPath, formatShortPath, maskAt } from '../rendering/paths.ts';
 import {
   describeValue,
   findWanted,
@@ -80,7 +80,7 @@ export class StateTexts {
       { long: changes, short: main },
       { long: main, short: this.#listChanges(change, followed, 1, SHORT) },
       { long: start(SHORT), short: start('name') },
-      { long: `; ${writes}; `, short: '; ' },
+      { long: `; ${writes}; `, short: '; …; ' },
     ];
     const text = effects === '' ? start() : `${start()}: ${effects}`;
     return { text, abbreviations: abbreviations.filter(({ long, short }) => long !== short) };
@@ -102,9 +102,9 @@ export class StateTexts {
   }
 
   /**
-   * Lists as many fields as fit: primitives first, then logs, other collections and constants. For a process, the
-   * fields are the values that it exposes to checks. These get more room, and the part that contains a `wanted` word is
-   * always kept. A field that only seems to track time is omitted, unless the failed check read it.
+   * Lists as many fields as fit: those that the failed check read, then primitives, logs, other collections and
+   * constants. Other fields that only seem to track time are omitted. For a process, the fields are the values that it
+   * exposes to checks. These get more room, and the part that contains a `wanted` word is always kept.
    */
   describeState(
     node: string,
@@ -126,9 +126,9 @@ export class StateTexts {
         else if (kind === 'log') rank = 1;
         else if (kind !== undefined && isObject(value)) rank = 2;
         const text = `${formatPath(path)} is ${this.#describe(path, value, options)}`;
-        return { rank: name === wantedName ? -1 : rank, text };
+        return { rank: name === wantedName ? -1 : rank, isRead: isChecked?.(name) === true, text };
       })
-      .sort((a, b) => a.rank - b.rank)
+      .sort((a, b) => Number(b.isRead) - Number(a.isRead) || a.rank - b.rank)
       .map(({ text }) => text);
     const shown = texts.filter((_, at) => texts.slice(0, at).join(', ').length < STATE_WIDTH);
     return [...shown, ...(shown.length < texts.length ? ['…'] : [])].join(', ');
@@ -149,9 +149,8 @@ export class StateTexts {
     const shown = this.shownDifferences(change, followed);
     const wholes = new Map<string, ValueDifference>();
     for (const difference of shown) {
-      if (wholes.has(String(difference.path.slice(0, -1)))) continue;
-      const field = this.#fields.at(change.node, difference.path);
-      if (field?.kind === 'log' && wholes.has(String(field.path))) continue;
+      const { path } = difference;
+      if (path.some((_, length) => wholes.has(String(path.slice(0, length))))) continue;
       const whole = wholes.size < MAX_WIDENED ? this.#widen(change, difference, shown) : difference;
       wholes.set(String(whole.path), whole);
     }
@@ -178,6 +177,8 @@ export class StateTexts {
     });
     const hasSeveral = (path: StatePath): boolean =>
       all.some((other) => other !== difference && startsWith(other.path, path));
+    const shifted = difference.path.map((_, length) => changeAt(difference.path.slice(0, length))).find(isShifted);
+    if (shifted !== undefined) return shifted;
     if (field?.kind === 'log') {
       const log = changeAt(field.path);
       const inner = all.flatMap(({ path }) => (startsWith(path, log.path) ? [path.slice(log.path.length)] : []));
@@ -209,14 +210,15 @@ export class StateTexts {
 
   #describeChange(difference: ValueDifference, options?: ValueOptions): string {
     const { path, before, after } = difference;
-    const name = formatPath(path, (at) => this.#fields.ids.nameOfKey(path.slice(0, at), path[at]));
+    const name = formatShortPath(path, (at) => this.#fields.ids.nameOfKey(path.slice(0, at), path[at]));
     if (before === undefined) return `${name} is ${this.#describe(path, after, options)}`;
     if (after === undefined) return `${name} is gone (it was ${this.#describe(path, before, options)})`;
     if (isUnreadable(difference)) {
       const growth = Number(after) - Number(before);
       return `${name} ${growth > 0 ? 'rises' : 'falls'} by ${Math.abs(growth)}`;
     }
-    if (isAppended(difference) || (isObject(before) && isObject(after) && !areSmall(before, after)))
+    const isLarge = isObject(before) && isObject(after) && !areSmall(before, after);
+    if (isLarge || isAppended(difference) || isShifted(difference))
       return `${name} ${this.#describeItems(difference, options)}`;
     const old = this.#describe(path, before, options);
     const now = this.#describe(path, after, options);
@@ -285,6 +287,11 @@ function isAppended({ before, after }: ValueDifference): boolean {
   if (!isList(before) || !isList(after)) return false;
   const old = [...before];
   return old.length > 0 && isSameValue(old, [...after].slice(0, old.length));
+}
+
+/** Whether an insertion or removal moved an array's later items, so that they only seem to have changed. */
+function isShifted(difference: ValueDifference): boolean {
+  return withoutCommonEnd(difference) !== difference;
 }
 
 /** Drops the common suffix of two arrays if it was merely shifted by an insertion or removal. */

@@ -4,6 +4,8 @@ import { listNames } from './values.ts';
 
 export type PathStep = string | number;
 
+const STEPS_AT_EACH_END = 4;
+
 /** Formats a path. Keys that aren't identifiers go in brackets (`replies["c1/7"]`), and `nameAt` can relabel them. */
 export function formatPath(path: readonly unknown[], nameAt?: (at: number) => string | undefined): string {
   let text = '';
@@ -12,6 +14,14 @@ export function formatPath(path: readonly unknown[], nameAt?: (at: number) => st
     else text += `[${nameAt?.(at) ?? JSON.stringify(step) ?? String(step)}]`;
   }
   return text === '' ? '(state)' : text;
+}
+
+/** Formats a path, eliding the middle if it is long. */
+export function formatShortPath(path: readonly unknown[], nameAt: (at: number) => string | undefined): string {
+  const tail = path.length - STEPS_AT_EACH_END;
+  if (tail <= STEPS_AT_EACH_END) return formatPath(path, nameAt);
+  const start = formatPath(path.slice(0, STEPS_AT_EACH_END), nameAt);
+  return `${start}…${formatPath(path.slice(tail), (at) => nameAt(tail + at))}`;
 }
 
 /** Lists up to `max` paths, such as `term, log[3] and 2 more`. */

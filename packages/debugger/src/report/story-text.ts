@@ -42,7 +42,9 @@ export function formatStory({ lines, nodes }: Story, style: Style, width: number
   return [
     style.strong('What happened'),
     ...rows,
-    ...(isShortened && showsDetails === false ? [style.faint('  Add --details to see long events in full.')] : []),
+    ...(isShortened && showsDetails === false
+      ? [style.faint('  Add --details to see more of the longer events.')]
+      : []),
     ...(nodes.length === 0 ? [] : ['', style.strong('Nodes at that point')]),
     ...nodes.map(({ name, text }) => row(`  ${name.padEnd(nameWidth)}  `, text)),
   ];

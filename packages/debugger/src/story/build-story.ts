@@ -16,7 +16,6 @@ import { gatherFacts } from './facts/list-facts.ts';
 import type { Steps } from './facts/steps.ts';
 import { modelForStory, storyModelOf } from './origin-budget.ts';
 import { describeAssumptions } from './remarks/assumptions.ts';
-import { describeSilence } from './remarks/describe-silence.ts';
 import { describeBootOutput, withException } from './remarks/exception.ts';
 import { findHealthyCalls } from './remarks/first-difference.ts';
 import { describeEarlierFaults, describeHealing, describeInterventions } from './sentences/describe-faults.ts';
@@ -126,8 +125,6 @@ export function buildStory(model: RunModel, options: StoryOptions = {}): BuiltSt
   const isUp = (name: string): boolean => ending.isUp[nodes.names.indexOf(name)]!;
   // Omit processes that are down: a crash already has its own line, and a finished client doesn't need one.
   const involved = nodes.names.filter((name) => (steps.hasAllSteps(name) ? named.has(name) : isUp(name)));
-  const members = involved.filter((name) => steps.hasAllSteps(name) && isUp(name));
-  const silence = steps.isStandstill ? describeSilence(events, members) : [];
   const describe = (name: string): string =>
     narration.describeNode(name, values, (field) => steps.isChecked(name, field));
   const states = involved.map((name) => ({ name, text: isUp(name) ? describe(name) : 'down' }));
@@ -138,7 +135,6 @@ export function buildStory(model: RunModel, options: StoryOptions = {}): BuiltSt
     ...(ending.faults.length === 0 ? [] : describeHealing(events)),
     ...(eventIndex === 0 ? describeBootOutput(timeline) : []),
     ...lines,
-    ...silence,
     ...problems.map((text) => ({ eventIndex, atMicros, text })),
   ].sort((a, b) => a.eventIndex - b.eventIndex);
   const assumptions = foundIn === undefined ? [] : describeAssumptions(model, events);
@@ -187,10 +183,21 @@ function findComparedCalls({ facts, violation, nodeNames, blackBoxes, steps }: F
   return healthy?.filter(({ isDatagram, node }) => !isDatagram || !steps.showsState(node));
 }
 
-/** Joins a sentence's text and remarks, but keeps its parts if a report can use them to shorten the line. */
-function toStoryLine(sentence: PlacedSentence): PlacedSentence {
-  const { node, text, remarks = [], importance = 0, abbreviations = [], ...line } = sentence;
+function toStoryLine(line: PlacedSentence): PlacedSentence {
+  const { eventIndex, atMicros, isMarked, isFault, isLostWrite, transaction, call, place, mentions = [] } = line;
+  const { node, text, remarks = [], importance = 0, abbreviations = [] } = line;
   const hasParts = node !== undefined || remarks.length + abbreviations.length > 0;
-  const parts = { ...(node && { node }), text, remarks, importance, abbreviations };
-  return { ...line, text: inWords(parts), ...(hasParts && { parts }), ...(line.isLostWrite && { isWhole: true }) };
+  return {
+    eventIndex,
+    atMicros,
+    text: inWords(line),
+    ...(hasParts && { parts: { ...(node && { node }), text, remarks, importance, abbreviations } }),
+    ...(isMarked && { isMarked }),
+    ...((line.isWhole ?? isLostWrite) && { isWhole: true }),
+    ...(isFault && { isFault }),
+    ...(isLostWrite && { isLostWrite }),
+    ...(transaction && { transaction }),
+    ...(call && { call, place }),
+    ...(mentions.length > 0 && { mentions }),
+  };
 }

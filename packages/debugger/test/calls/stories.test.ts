@@ -84,6 +84,7 @@ describe("a service's story", () => {
       '#20 Fault: db loses power until 10.000000s',
       '#20 db loses the rename of tmp to data, because the directory was not synced: data had `x` and is gone; ' +
         'tmp reappears with `x`',
+      '#20 db leaves these files on disk: lock with `1`',
       '#100 db restarts',
     ]);
   });

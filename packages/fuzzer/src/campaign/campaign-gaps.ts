@@ -3,7 +3,7 @@ import type { Obligation, Scenario } from '@barksim/sim-core';
 import { checkObligations, completeRuns, exposedValues, someCheck } from '../obligations/checks.ts';
 import { missingFields } from '../obligations/extra-runs.ts';
 import { faultObligations } from '../obligations/faults.ts';
-import { findUnmet, judgeUnmet } from '../obligations/gaps.ts';
+import { findUnmet, gapOf } from '../obligations/gaps.ts';
 import { operationObligations, readBackObligations } from '../obligations/operations.ts';
 import { verdictOf, type CampaignResult } from './campaign-result.ts';
 
@@ -11,9 +11,9 @@ import { verdictOf, type CampaignResult } from './campaign-result.ts';
 export function withCampaignGaps(scenario: Scenario, result: CampaignResult): CampaignResult {
   const hasRunAll = ['pass', 'inconclusive'].includes(verdictOf(result));
   if (!hasRunAll) return result;
-  const { gaps, remarks } = judgeUnmet(scenario, findUnmet(scenario, listObligations(scenario, result)));
+  const gaps = findUnmet(scenario, listObligations(scenario, result)).map(gapOf);
   const untried = scenario.describeUntried?.(result.coverage);
-  return { ...result, gaps, remarks: [...result.remarks, ...remarks], ...(untried !== undefined && { untried }) };
+  return { ...result, gaps, ...(untried !== undefined && { untried }) };
 }
 
 function listObligations(scenario: Scenario, result: CampaignResult): Obligation[] {

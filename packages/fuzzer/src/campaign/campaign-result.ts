@@ -1,8 +1,8 @@
 /** A campaign's result and verdict, accumulated from its batches. */
-import { NO_FAULTS, type Failure, type Gap, type Remark, type Severity } from '@barksim/sim-core';
+import { NO_FAULTS, type Failure, type Gap, type Severity } from '@barksim/sim-core';
 import type { BrokenSeed } from '../seeds/broken-seed.ts';
 import type { BatchResult, UndecidedSeed } from '../seeds/run-batch.ts';
-import { RunSum, type CountedRemark, type RunTotals } from '../seeds/run-totals.ts';
+import { RunSum, type RunTotals } from '../seeds/run-totals.ts';
 import type { NondeterministicSeed } from '../verify/verifier.ts';
 
 /**
@@ -26,10 +26,8 @@ export interface CampaignFailure {
 }
 
 /** The result of a campaign. */
-export interface CampaignResult extends Omit<RunTotals, 'remarks'> {
+export interface CampaignResult extends RunTotals {
   readonly scenario: string;
-  /** Warnings and accepted findings, with one entry per title. Those about the campaign as a whole have no seed. */
-  readonly remarks: readonly (CountedRemark | Remark)[];
   readonly endedBy: CampaignEnd;
   readonly failures: readonly CampaignFailure[];
   readonly undecided: readonly UndecidedSeed[];

@@ -69,7 +69,7 @@ function mergeResults(shards: readonly CampaignResult[]): CampaignResult {
   const totals = new CampaignTotals();
   totals.gaps.push(...shards[0]!.gaps);
   for (const shard of shards) {
-    totals.add({ ...shard, gaps: [], remarks: shard.remarks.filter((remark) => 'seed' in remark) });
+    totals.add({ ...shard, gaps: [] });
     totals.nondeterministic.push(...shard.nondeterministic);
     totals.verifiedSeeds += shard.verifiedSeeds;
   }

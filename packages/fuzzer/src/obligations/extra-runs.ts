@@ -1,9 +1,11 @@
 /** Extra runs that test whether the checks can fail at all. They are excluded from the totals. */
 import {
   DISTURBED_CHECK,
+  findAcceptEntry,
   KNOWN_FIELD,
   MISSING_FIELD,
   type Counts,
+  titleOfFinding,
   type Gap,
   type Obligation,
   type Remark,
@@ -11,7 +13,6 @@ import {
   type RunReport,
   type Scenario,
 } from '@barksim/sim-core';
-import { judgeUnmet } from './gaps.ts';
 
 /** Reruns the same seed with additional options. */
 export type RunAgain = Parameters<RunObligations>[1];
@@ -69,15 +70,21 @@ export function judgeBlindChecks(
   report: RunReport,
   runAgain: RunAgain,
 ): { remarks: Remark[]; gaps: Gap[] } {
+  const remarks: Remark[] = [];
+  const gaps: Gap[] = [];
   try {
-    const findings = scenario.extension?.findBlindChecks?.(scenario, report, runAgain) ?? [];
-    return judgeUnmet(
-      scenario,
-      findings.map(({ rule, subject, seen }) => ({ rule, subject, missing: `${seen}.`, isWarning: true })),
-    );
+    for (const finding of scenario.extension?.findBlindChecks?.(scenario, report, runAgain) ?? []) {
+      const title = titleOfFinding(finding);
+      const { rule, seen } = finding;
+      const entry = findAcceptEntry(scenario, title);
+      if (entry !== undefined) remarks.push({ kind: 'accepted', title: entry, seen });
+      else if (scenario.failOnWarnings === true) gaps.push({ rule, text: `${seen}.` });
+      else remarks.push({ kind: 'warning', title, seen });
+    }
   } catch (error) {
     // The scenario didn't ask for these runs, so an error in them is only a warning.
     const seen = `Could not confirm that the checks can fail, because the run that tests this threw: ${String(error)}`;
-    return { gaps: [], remarks: [{ kind: 'warning', title: 'could not confirm that the checks can fail', seen }] };
+    remarks.push({ kind: 'warning', title: 'could not confirm that the checks can fail', seen });
   }
+  return { remarks, gaps };
 }

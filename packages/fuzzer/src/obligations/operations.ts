@@ -54,21 +54,17 @@ export function operationObligations(tested: Tested, hasClients: boolean): Oblig
   });
 }
 
-/**
- * Requires that clients read acknowledged data, also across restarts. Otherwise, a store could lose it unnoticed. A
- * group that records operations may be a client that holds no data, unless there is no other kind of group.
- */
+/** Requires that clients read acknowledged data, also across restarts. Otherwise, a store could lose it unnoticed. */
 export function readBackObligations(tested: Tested): Obligation[] {
   const { readBacks = {}, afterRestarts = {} } = tested;
   const any = readBackObligation(readBacks, 'read-back', 'data that a client had written');
   if (any.missing !== undefined) return [any];
-  const silent = activityOfGroups(tested).filter(([, { operations }]) => Object.keys(operations).length === 0);
+  const activities = new Map(activityOfGroups(tested));
   return Object.entries(afterRestarts).map(([group, { data }]) => {
     const obligation = readBackObligation(data, `read-back/${group}`, `data from before a restart of ${group}`);
-    const mayBeClient = silent.length > 0 && !silent.some(([name]) => name === group);
-    if (!mayBeClient || obligation.missing === undefined) return obligation;
-    const missing = `${obligation.missing} This doesn't matter if ${group} is only a client and stores no data.`;
-    return { ...obligation, missing, isWarning: true };
+    const isClient = Object.keys(activities.get(group)?.operations ?? {}).length > 0;
+    if (!isClient || obligation.missing === undefined) return obligation;
+    return { ...obligation, missing: `${obligation.missing} If ${group} stores no data, turn this rule off for it.` };
   });
 }
 

@@ -57,8 +57,8 @@ export class CandidateRunner {
    * removes it. Once the list is empty, runs wait the full time.
    */
   readonly #overtimeCapsMicros: Micros[];
-  /** The rejected candidates, as JSON. */
-  readonly #rejected = new Set<string>();
+  /** Maps each rejected seed and plan, as JSON, to the event limit of its run. */
+  readonly #rejected = new Map<string, number>();
   readonly #traces = new WeakMap<FailingRun, readonly TraceLine[]>();
   readonly #limitMillis: number;
   #options: RunOptions;
@@ -116,16 +116,17 @@ export class CandidateRunner {
     return ended.end === 'done' && isRefusedChange(ended.result.exception);
   }
 
-  /** Whether to skip the candidate because the same seed and plan were already rejected. */
-  isRejected({ seed, plan }: Candidate): boolean {
-    return this.#rejected.has(JSON.stringify([seed, plan]));
+  /** Whether the same seed and plan were already rejected, in a run that was allowed at least as many events. */
+  isRejected({ seed, plan, maxEvents }: Candidate): boolean {
+    return maxEvents <= (this.#rejected.get(JSON.stringify([seed, plan])) ?? -1);
   }
 
   /** Returns the candidate's run if it reproduces the failure. Pass `known` if a worker has already run it. */
   run(candidate: Candidate, known?: Outcome): FailingRun | undefined {
     if (this.isRejected(candidate)) return undefined;
     const failing = this.#count(known ?? runCandidate(this.#scenario, this.setup, candidate));
-    if (failing === undefined) this.#rejected.add(JSON.stringify([candidate.seed, candidate.plan]));
+    const { seed, plan, maxEvents } = candidate;
+    if (failing === undefined) this.#rejected.set(JSON.stringify([seed, plan]), maxEvents);
     return failing;
   }
 

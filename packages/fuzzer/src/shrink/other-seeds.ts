@@ -30,7 +30,7 @@ export function tryOtherSeeds(start: FailingRun): Stage {
 }
 
 /**
- * Returns the event limit for a run that draws its own faults, and is only of use if it fails within `maxEvents`. Short
+ * Returns the event limit for a run that draws its own faults, and only helps if it fails within `maxEvents`. Short
  * runs find about as many failures per event as long ones and gain more when they do, so long runs are cut to a third.
  */
 export function limitFreshRun(maxEvents: number): number {

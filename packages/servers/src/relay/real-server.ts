@@ -6,6 +6,7 @@ import {
   deviceProcess,
   listPlaces,
   type ConfiguredProgram,
+  type ListeningProgram,
   type NodeProcess,
   type ProcessOptions,
   type ServiceStatus,
@@ -64,11 +65,12 @@ export function realServer(recipe: Recipe): NodeProcess {
       const written: string[] = JSON.stringify(findSetup().forNode?.(place) ?? {}).match(IP_ADDRESS) ?? [];
       return roster.names.filter((name) => written.includes(place.addresses[name]!));
     });
+  const expectedPorts: ListeningProgram['expectedPorts'] = listening.port === NO_PORT ? [] : [listening.port];
   return Object.assign(server, {
     listFixedHosts,
     prepare: (): void => void findSetup().prepare(),
     isReadyMade: true,
-    expectedPorts: listening.port === NO_PORT ? [] : [listening.port],
+    expectedPorts,
     nodeKind: findKind(server.nodeKind, recipe),
   });
 }

@@ -233,15 +233,16 @@ describe('a hand-written program that never reads data from before its own resta
   const options = { name: 'own', duration: '1s', checks: [linearizable(keyValue())] } as const;
   const run = (scenario: Scenario) => runCampaign({ scenario, seeds: firstSeeds(10), checksSample: false });
 
-  it('only gets a warning if it may be a client', async () => {
+  it('can be declared a client', async () => {
     const nodes = { server: storeThat('first'), client: writesNewKeys(true) };
-    const result = await run(
-      barksim.defineScenario({ ...options, nodes, faults: { kinds: ['crash'], on: ['client'] } }),
-    );
-    expect(result).toMatchObject({ gaps: [], remarks: [{ title: 'operations/succeed: read-back/client' }] });
+    const own = { ...options, nodes, faults: { kinds: ['crash'], on: ['client'] } } as const;
+    const undeclared = await run(barksim.defineScenario(own));
+    expect(undeclared.gaps).toMatchObject([{ text: expect.stringContaining('If client stores no data') }]);
+    const declared = await run(barksim.defineScenario({ ...own, disable: ['operations/succeed:read-back/client'] }));
+    expect(declared.gaps).toEqual([]);
   });
 
-  it('is not tested if it is the only place for the data', async () => {
+  it('is otherwise not tested, because it may be the store', async () => {
     const result = await run(
       barksim.defineScenario({ ...options, nodes: { own: writesNewKeys(false) }, faults: ['crash'] }),
     );

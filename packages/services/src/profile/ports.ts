@@ -9,6 +9,11 @@ import { readyOf } from '../workload/test-options.ts';
 
 type Ports = Workload['ports'];
 
+/** A program that knows which ports it will open. */
+export interface ListeningProgram {
+  readonly expectedPorts: readonly number[];
+}
+
 export interface PortSetup extends ProfilingSetup {
   readonly localhost: Readonly<Record<number, string>>;
 }
@@ -20,7 +25,7 @@ const LONG_START_MICROS: Micros = 2 * MINUTE;
 /** Returns the ports that the programs say they will open, or undefined if one of them doesn't say. */
 export function expectPorts(cluster: Cluster): Ports | undefined {
   const expected = listUndeclared(cluster).map((group) => {
-    const { expectedPorts } = cluster.programs[group] as { readonly expectedPorts?: readonly number[] };
+    const { expectedPorts } = cluster.programs[group] as Partial<ListeningProgram>;
     return [group, expectedPorts] as const;
   });
   return expected.some(([, ports]) => ports === undefined) ? undefined : (Object.fromEntries(expected) as Ports);

@@ -43,8 +43,9 @@ interface Cached<Value> {
 /** Returns the cached result of the profiling run, or performs that run on a cache miss. */
 export function findProfile({ options, ...setup }: ServiceSetup): Profiled<ServiceProfile> {
   const hasSteps = (setup.plan.workload?.steps.length ?? 0) > 0;
-  const hasWorked = ({ pace }: ServiceProfile): boolean => !hasSteps || Object.keys(pace?.stepMicros ?? {}).length > 0;
   let learned: Profiled<ServiceProfile> | undefined;
+  const hasWorked = ({ pace }: ServiceProfile): boolean =>
+    learned!.report!.verdict !== 'violation' && (!hasSteps || Object.keys(pace?.stepMicros ?? {}).length > 0);
   const learn = (): ServiceProfile => (learned = learnProfile({ ...setup, options })).profile;
   const profile = findCached('profile', setup, learn, hasWorked);
   return learned ?? { profile };

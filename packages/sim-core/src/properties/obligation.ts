@@ -14,8 +14,6 @@ export interface Obligation {
   readonly pending?: string | undefined;
   /** Whether the rest of the system can still be tested. If so, the campaign continues past the fault-free run. */
   readonly isIsolated?: boolean;
-  /** Whether it may not need testing after all. Only for a campaign's obligations, which then give a warning. */
-  readonly isWarning?: boolean;
   /** The nodes whose output may explain why this went untested. */
   readonly nodes?: readonly string[];
 }

@@ -304,6 +304,8 @@ export interface Learning {
 /** The result of a fault-free profiling run, as plain JSON. Scenarios add their own private fields. */
 export interface Profile {
   readonly profilingRun: Pick<RunReport, 'events' | 'fingerprint'>;
+  /** Whether that run left out the scenario's checks. */
+  readonly skipsChecks?: boolean;
 }
 
 /** Removes a plan's server recordings, so that the run uses the real servers. */

@@ -59,7 +59,7 @@ const OPTIONS = {
   trace: TRACE_OPTION,
   notes: NOTES_OPTION,
   events: EVENTS_OPTION,
-  details: { ...DETAILS_OPTION, describe: 'Print events in full instead of shortening them to two lines' },
+  details: { ...DETAILS_OPTION, describe: "Don't shorten the story's events to two lines" },
   'seed-time': SEED_TIME_OPTION,
   out: {
     ...OUT_OPTION,

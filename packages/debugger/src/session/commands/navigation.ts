@@ -71,43 +71,58 @@ export function parseDestination(context: CommandContext, word: string | undefin
   return event;
 }
 
-const SEARCHES = [
-  { direction: 'next', verb: 'go', where: 'later', examples: ['next n2', 'next fault', 'n n2 message'] },
-  { direction: 'previous', verb: 'go back', where: 'earlier', examples: ['previous n2', 'p crash'] },
-] as const;
+const SEARCH_DETAILS = [
+  'Name a node to find the events it handles and the faults that target it.',
+  'A kind is a category of event, such as message, timer or fault. A type is more specific, such as crash.',
+  'If you give several filters, an event must match all of them.',
+  '`next call` goes to the next request or SQL statement. It takes the same filters as `calls`: `next call job1`.',
+];
 
-const searches = SEARCHES.map(({ direction, verb, where, examples }): Command => ({
-  usage: `${direction} <node | kind | type> ...`,
-  shortForms: [direction.charAt(0)],
-  summary: `${verb} to the ${direction} event that matches a node, kind or type`,
-  details: [
-    'Name a node to find the events it handles and the faults that target it.',
-    'A kind is a category of event, such as message, timer or fault. A type is more specific, such as crash.',
-    'If you give several filters, an event must match all of them.',
-    '`next call` goes to the next request or SQL statement. It takes the same filters as `calls`: `next call job1`.',
-  ],
-  examples,
-  run(context, words) {
-    if (words.length === 0) throw new CommandError(`missing node, kind or type; usage: ${this.usage}`);
-    const { cursor } = context;
-    // In a state machine, `call` could be a message type.
-    const isCallSearch = words[0] === 'call' && cursor.model.activity.calls.length > 0;
-    const found = isCallSearch
-      ? cursor.findCall(direction, words.slice(1))
-      : cursor.findEvent(direction, parseCriterion(cursor, words));
-    if (found === undefined) return [`No ${where} event matches: ${words.join(' ')}.`];
-    cursor.moveTo(found);
-    return showPosition(context);
-  },
-  complete: ({ cursor }) => Object.values(cursor.vocabulary).flat(),
-}));
+const next: Command = {
+  usage: 'next <node | kind | type> ...',
+  shortForms: ['n'],
+  summary: 'go to the next event that matches a node, kind or type',
+  details: SEARCH_DETAILS,
+  examples: ['next n2', 'next fault', 'n n2 message'],
+  run: (context, words) => search(context, 'next', words),
+  complete: completeCriterion,
+};
+
+const previous: Command = {
+  usage: 'previous <node | kind | type> ...',
+  shortForms: ['p'],
+  summary: 'go back to the previous event that matches a node, kind or type',
+  details: SEARCH_DETAILS,
+  examples: ['previous n2', 'p crash'],
+  run: (context, words) => search(context, 'previous', words),
+  complete: completeCriterion,
+};
+
+function search(context: CommandContext, direction: 'next' | 'previous', words: readonly string[]): string[] {
+  if (words.length === 0)
+    throw new CommandError(`missing node, kind or type; usage: ${{ next, previous }[direction].usage}`);
+  const { cursor } = context;
+  // In a state machine, `call` could be a message type.
+  const isCallSearch = words[0] === 'call' && cursor.model.activity.calls.length > 0;
+  const found = isCallSearch
+    ? cursor.findCall(direction, words.slice(1))
+    : cursor.findEvent(direction, parseCriterion(cursor, words));
+  if (found === undefined)
+    return [`No ${direction === 'next' ? 'later' : 'earlier'} event matches: ${words.join(' ')}.`];
+  cursor.moveTo(found);
+  return showPosition(context);
+}
 
 export function parseCriterion({ vocabulary }: DebugCursor, words: readonly string[]): EventCriterion {
+  const { nodes, kinds, types } = vocabulary;
   const criterion: { -readonly [Name in keyof EventCriterion]: EventCriterion[Name] } = {};
   for (const word of words) {
-    const field = (['node', 'kind', 'type'] as const).find((name) => vocabulary[`${name}s`].includes(word));
+    let field: keyof EventCriterion | undefined;
+    if (nodes.includes(word)) field = 'node';
+    else if (kinds.includes(word)) field = 'kind';
+    else if (types.includes(word)) field = 'type';
     if (field === undefined) {
-      const meant = didYouMean(word, Object.values(vocabulary).flat());
+      const meant = didYouMean(word, [...nodes, ...kinds, ...types]);
       throw new CommandError(`unknown node, kind or type '${word}'${meant || '; type `help next` to list them'}`);
     }
     if (criterion[field] !== undefined) {
@@ -116,6 +131,11 @@ export function parseCriterion({ vocabulary }: DebugCursor, words: readonly stri
     criterion[field] = word;
   }
   return criterion;
+}
+
+function completeCriterion({ cursor }: CommandContext): readonly string[] {
+  const { nodes, kinds, types } = cursor.vocabulary;
+  return [...nodes, ...kinds, ...types];
 }
 
 const violation: Command = {
@@ -130,4 +150,4 @@ const violation: Command = {
   },
 };
 
-export const NAVIGATION: readonly Command[] = [step, back, goto, ...searches, violation];
+export const NAVIGATION: readonly Command[] = [step, back, goto, next, previous, violation];

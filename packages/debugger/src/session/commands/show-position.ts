@@ -71,7 +71,7 @@ export function describeActivity(cursor: DebugCursor, style: CallStyle): string[
   const { activity } = cursor.model;
   const steps = findSteps(activity, cursor.position);
   const crashes = activity.crashes.filter(({ eventIndex }) => eventIndex === cursor.position);
-  const losses = crashes.flatMap(readCrash);
+  const losses = crashes.flatMap((crash) => readCrash(crash));
   return [
     ...steps.slice(0, DETAIL_LINES).map((step) => describeStep(step, style)),
     ...(steps.length > DETAIL_LINES

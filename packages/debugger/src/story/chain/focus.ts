@@ -95,7 +95,7 @@ function markOf(fact: Fact, run: FactsOfRun): Mark {
 
 /** Names the message, timer or restart that a step handled. Packets and a process's timers have no useful name. */
 function nameTrigger({ node, change, event: { header } }: StepFact, { steps }: FactsOfRun): string | undefined {
-  if (change.hasBooted) return 'a restart';
+  if (change.hasBooted) return change.before === undefined ? 'a boot' : 'a restart';
   const { kind, type } = header;
   if (steps.isProcess(node)) {
     const name = kind === 'message' ? steps.model.nodes.nameMessage(header) : type;

@@ -62,8 +62,8 @@ export interface FaultFact extends FactBase {
 
 /** The effect of a crash on a node's files. */
 export interface CrashEffect {
-  /** Whether file data or a directory change was lost. */
-  readonly type: 'lost-write' | 'lost-entry';
+  /** Whether file data was lost, a directory change was lost, or the files survived unchanged. */
+  readonly type: 'lost-write' | 'lost-entry' | 'kept-files';
   readonly files: readonly CrashedFile[];
 }
 
@@ -239,7 +239,7 @@ export function isLife(fact: Fact): fact is LifeFact {
 
 /** Returns the files whose contents or directory entries were lost in a crash. */
 export function lostFilesOf({ change }: LifeFact): readonly CrashedFile[] {
-  return 'files' in change ? change.files : [];
+  return change.type === 'lost-write' || change.type === 'lost-entry' ? change.files : [];
 }
 
 /** Violation messages shorter than this aren't searched for in output, because they could match by coincidence. */

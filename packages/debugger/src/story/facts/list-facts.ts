@@ -65,7 +65,7 @@ function addsInformation(fact: Fact, steps: Steps): boolean {
 export function listFacts(events: readonly EventLines[], activity: RunActivity, nodes: RunNodes): Fact[] {
   const lastIndex = events.at(-1)?.header.i ?? 0;
   const crashes = activity.crashes.filter(({ eventIndex }) => eventIndex <= lastIndex);
-  const facts = [...listTraceFacts(events, activity, nodes), ...crashes.flatMap(readCrash)];
+  const facts = [...listTraceFacts(events, activity, nodes), ...listCrashFacts(events, crashes)];
   const calls = listCallFacts(events, activity, nodes, facts);
   return linkStatements([...facts, ...calls].sort((a, b) => a.at.order - b.at.order));
 }
@@ -105,6 +105,20 @@ function listTraceFacts(events: readonly EventLines[], activity: RunActivity, no
     }
   }
   return facts;
+}
+
+function listCrashFacts(events: readonly EventLines[], crashes: readonly RunCrash[]): LifeFact[] {
+  const lastIndex = events.at(-1)?.header.i ?? 0;
+  const failsAtBoot = (node: string): boolean =>
+    events.some(({ header: { i: index }, lines }) => {
+      const has = (kind: string): boolean => lines.some((line) => line.kind === kind && line.node === node);
+      return has('boot') && (has('exit') || index === lastIndex) && !lines.some((line) => factOf(line, 'call-fault'));
+    });
+  return crashes.flatMap((crash) => {
+    const isFirst = crash === crashes.find(({ node }) => node === crash.node);
+    // If a program fails to restart, list its surviving files too, because a leftover file could be the cause.
+    return readCrash(crash, isFirst && failsAtBoot(crash.node));
+  });
 }
 
 /** Returns the calls that had started by the last event. `facts` supplies the faults and exits that affect them. */
@@ -204,15 +218,17 @@ function readLine(line: TraceLine, at: Moment, nodes: RunNodes, connections: rea
   return [{ kind: 'fault', at, node, fault, targets: nodes.targetsOf(plan), broken: findBrokenAt(at, connections) }];
 }
 
-export function readCrash({ eventIndex, atMicros, node, files }: RunCrash): LifeFact[] {
+export function readCrash({ eventIndex, atMicros, node, files }: RunCrash, listsFiles = false): LifeFact[] {
   const at = { eventIndex, atMicros, order: eventIndex + END_OF_EVENT };
   const changed = files.filter(({ before, after }) => before !== after);
   const entries = changed.filter(({ lostEntry }) => lostEntry !== undefined);
   // A rename changes two files. The new name comes first.
   entries.sort((left, right) => Number(left.before === null) - Number(right.before === null));
+  const kept = files.filter(({ before, after }) => listsFiles && after !== null && after === before);
   const effects: CrashEffect[] = [
     { type: 'lost-write', files: changed.filter(({ lostEntry }) => lostEntry === undefined) },
     { type: 'lost-entry', files: entries },
+    { type: 'kept-files', files: kept },
   ];
   return effects.filter((effect) => effect.files.length > 0).map((change) => ({ kind: 'life', at, node, change }));
 }

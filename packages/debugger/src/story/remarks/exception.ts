@@ -26,7 +26,8 @@ export function withException(story: ComposedStory, { violation, timeline }: Run
   if (property !== NO_EXCEPTION) return story;
   const node = nodes[0]!;
   const boot = { eventIndex, atMicros, node, text: `${node} starts`, isMarked: true } as const;
-  const whole: ComposedStory = eventIndex === 0 ? { ...story, lines: [boot], focus: { eventIndex, node } } : story;
+  const whole: ComposedStory =
+    eventIndex === 0 ? { ...story, lines: [boot], focus: { eventIndex, node, handler: 'a boot' } } : story;
   const last = whole.lines.findLast((line) => line.eventIndex === eventIndex && line.node === node);
   const remark = `throws ${excerpt(firstLineOf(seen), ERROR_WIDTH)}`;
   const lines = whole.lines.map((line) => (line === last ? withRemark(line, remark) : line));

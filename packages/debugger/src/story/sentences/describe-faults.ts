@@ -34,11 +34,11 @@ export function describeInterventions(
     const more = names.length > MAX_INTERVENTIONS ? `; and ${names.length - MAX_INTERVENTIONS} more` : '';
     const [first, last] = action === 'drop' ? [drops[0], drops.at(-1)] : [];
     const { index = 0, atMicros = 0 } = first ?? {};
+    const end = last === first ? '' : `, from here to #${last!.index}`;
     return {
       eventIndex: index,
       atMicros,
-      ...(last !== first && { remarks: [`the last message is lost at #${last!.index}`] }),
-      text: `Fault (${kind}): ${names.slice(0, MAX_INTERVENTIONS).join('; ')}${more}`,
+      text: `Fault (${kind}): ${names.slice(0, MAX_INTERVENTIONS).join('; ')}${more}${end}`,
       isFault: true,
       isWhole: true,
     };

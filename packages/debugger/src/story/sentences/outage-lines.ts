@@ -8,10 +8,11 @@ import { describeEntryChange, nameOf } from '../../rendering/file-text.ts';
 import { describeLostWrites } from '../../rendering/lost-writes.ts';
 import { describeProgramEnd } from '../../rendering/trace-lines.ts';
 import { listNames } from '../../rendering/values.ts';
-import { excerptChange } from '../facts/excerpts.ts';
+import { excerpt, excerptChange } from '../facts/excerpts.ts';
 import type { CrashEffect, FaultFact, LifeFact } from '../facts/facts.ts';
 
 const MAX_CONTENTS = 3;
+const KEPT_WIDTH = 30;
 const MAX_NAMES = 8;
 const MAX_ENTRY_CHANGES = 3;
 
@@ -97,6 +98,13 @@ export function lifeSentence({ node, change }: Pick<LifeFact, 'node' | 'change'>
         text: `${node} loses ${lost}, because the directory was not synced: ${listChanges(change)}`,
         isLostWrite: true,
       };
+    }
+    case 'kept-files': {
+      const named = change.files
+        .slice(0, 2 * MAX_CONTENTS)
+        .map(({ path, after }) => `${nameOf(path)} with ${quote(excerpt(after!, KEPT_WIDTH))}`);
+      const more = change.files.length > named.length ? '; and more' : '';
+      return { text: `${node} leaves these files on disk: ${named.join('; ')}${more}` };
     }
   }
 }
