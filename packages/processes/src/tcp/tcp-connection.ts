@@ -33,8 +33,8 @@ import {
 } from './segment.ts';
 import type { ConnectionTimer, TcpStack, TcpTimer } from './tcp-stack.ts';
 
-/** Maximum segment size for loopback connections. */
-const LOCAL_SEGMENT_BYTES = 65_483;
+/** Maximum segment size on loopback, and with segment offloading. */
+const LARGE_SEGMENT_BYTES = 65_483;
 /** How much of a line to remember, to redact credentials that span segments. This is Node's header size limit. */
 const MAX_LINE_BYTES = 16 * 1_024;
 /**
@@ -180,7 +180,8 @@ export class TcpConnection {
   constructor(stack: TcpStack, endpoints: Endpoints) {
     const isLocal = endpoints.peer === stack.owner.nodeId;
     this.#stack = stack;
-    this.#segmentBytes = isLocal ? LOCAL_SEGMENT_BYTES : stack.owner.jitter.segmentBytes();
+    const hasLargeSegments = isLocal || stack.owner.probe.hasSegmentOffload();
+    this.#segmentBytes = hasLargeSegments ? LARGE_SEGMENT_BYTES : stack.owner.jitter.segmentBytes();
     this.endpoints = endpoints;
     this.middlebox = isLocal || endpoints.side === 'server' ? undefined : new Middlebox();
     this.key = `${endpoints.peer} ${endpoints.id} ${endpoints.side}`;

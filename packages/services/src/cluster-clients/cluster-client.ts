@@ -17,6 +17,8 @@ export interface ClientHost {
   readonly expectsFreshReads: boolean;
   /** The size limit for this run's values. */
   readonly valueBytes: number;
+  /** Whether every value reaches that limit. Default: false. */
+  readonly hasFullValues?: boolean;
   /** Returns the object that identifies the scenario's `httpKeyValue` call, or undefined if there is none. */
   findStore(): object | undefined;
   nowMicros(): Micros;
@@ -76,7 +78,7 @@ export class ClusterClient {
     this.host = host;
     this.#group = group;
     this.#settings = settings;
-    this.#padding = new ValuePadding(host.valueBytes);
+    this.#padding = new ValuePadding(host.hasFullValues === true ? host.valueBytes : 0, host.valueBytes);
   }
 
   /** The members that haven't failed permanently. */

@@ -14,23 +14,25 @@ export function drawValueBytes(random: RandomStream, maxBytes: number): number {
 }
 
 export class ValuePadding {
+  readonly #minBytes: number;
   readonly #maxBytes: number;
   /** Maps each value sent so far to its padded form. */
   readonly #sent = new Map<string, string>();
 
-  constructor(maxBytes: number) {
+  constructor(minBytes: number, maxBytes: number) {
+    this.#minBytes = minBytes;
     this.#maxBytes = maxBytes;
   }
 
   /**
    * Returns a value such as `id3x1..12kfj`: the short value, the total size, and random letters, which reveal a
-   * misplaced sector. It only depends on the value and the limit, so removing one step changes no other write.
+   * misplaced sector. It only depends on the value and the limits, so removing one step changes no other write.
    *
    * With two dots and a digit, stories still find the short value, and `kindOfLine` ignores the padding.
    */
   pad(value: string): string {
     const random = new SeededStreams(value).stream('padding');
-    const bytes = random.int(0, this.#maxBytes);
+    const bytes = random.int(this.#minBytes, this.#maxBytes);
     const start = `${value}..${bytes}`;
     const letters = Array.from({ length: bytes - start.length }, () => LETTERS[random.int(0, LETTERS.length - 1)]);
     this.#sent.set(value, letters.length === 0 ? value : start + letters.join(''));

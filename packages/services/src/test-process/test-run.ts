@@ -102,6 +102,7 @@ export class TestRun {
         bootFaultEndMicros: options.startDelayMicros,
         expectsFreshReads: options.expectsFreshReads,
         valueBytes: options.valueBytes ?? 0,
+        hasFullValues: options.hasFullValues === true,
         findStore: () => findStore(this.#functions),
         ...clusterAccessOf(guest, (result) => this.pendingFetches.track(result, 'an httpKeyValue() request')),
       },

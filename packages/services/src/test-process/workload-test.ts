@@ -148,11 +148,14 @@ export class WorkloadTest implements Driver {
 
   addProfilingWork(idle: Plan, streams: RandomStreams, profile: Profile | undefined): Plan {
     const ports = profile === undefined ? {} : this.#timing.ports;
-    const plan = this.#withSteps(idle, { ...UNKNOWN_TIMING, ports }, streams);
-    return { ...plan, workload: { ...plan.workload!, isSelfPaced: true } };
+    // The first seed waits for this run. With values of twice the average size, half as many steps fill the logs.
+    const hasFullValues = this.#maxValueBytes > 0;
+    const maxSteps = Math.ceil(this.#shape.maxSteps / (hasFullValues ? 2 : 1));
+    const plan = this.#withSteps(idle, { ...UNKNOWN_TIMING, ports, maxSteps }, streams);
+    return { ...plan, workload: { ...plan.workload!, isSelfPaced: true, ...(hasFullValues && { hasFullValues }) } };
   }
 
-  #withSteps(plan: Plan, timing: Timing, streams: RandomStreams, needs?: FaultNeeds): Plan {
+  #withSteps(plan: Plan, timing: Timing & Partial<WorkloadShape>, streams: RandomStreams, needs?: FaultNeeds): Plan {
     const { ports, stepLimitMicros, startMicros, stepMicros } = timing;
     const { tailMicros, calmPauseMicros } = this.#waitsOf(plan);
     const maxPauseMicros = this.#shape.maxPauseMicros ?? (needs === undefined ? calmPauseMicros : undefined);
@@ -254,6 +257,8 @@ export class WorkloadTest implements Driver {
     return {
       ...spec,
       nodes: spec.nodes.map((node) => (node.name === TEST_NODE ? { ...node, options } : node)),
+      // Otherwise, most events would only carry a piece of a value.
+      hasSegmentOffload: workload.hasFullValues === true,
       budget: {
         limits: [],
         ...budget,
@@ -340,7 +345,7 @@ export class WorkloadTest implements Driver {
 
 function withShortValues(plan: Plan): Plan | undefined {
   if (plan.workload?.valueBytes === undefined) return undefined;
-  const { valueBytes: _removed, ...workload } = plan.workload;
+  const { valueBytes: _limit, hasFullValues: _isFull, ...workload } = plan.workload;
   return { ...plan, workload };
 }
 

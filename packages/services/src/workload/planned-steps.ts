@@ -25,6 +25,8 @@ export interface Workload {
   readonly bursts?: readonly WorkItem[];
   /** The size up to which `httpKeyValue` pads this run's values. Absent if they stay short. */
   readonly valueBytes?: number;
+  /** Whether every value has exactly that size, and travels in one TCP segment. Only set in the fault-free run. */
+  readonly hasFullValues?: boolean;
   /** In a run with a long outage, the source locations of timers that fire too late to be affected by it. */
   readonly unreachedTimers?: readonly string[];
   /** For each step, the numbers of the recorded requests that fail even without faults. The step skips them. */
@@ -124,6 +126,7 @@ export const PLANNED_WORKLOAD = fields(
     startDelayMicros: count,
     bursts: listOf(fields({ atMicros: count })),
     valueBytes: integer(0, MAX_VALUE_BYTES),
+    hasFullValues: trueOrFalse,
     unreachedTimers: listOf(text),
     unreplayed: recordOf(listOf(count)),
     overlapsRequests: trueOrFalse,

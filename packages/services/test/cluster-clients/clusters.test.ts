@@ -78,7 +78,7 @@ it('varies the size of values by seed, and uses the largest without faults', SLO
   const sizes = new Set<number | undefined>();
   for (let seed = 0; seed < 20; seed += 1) sizes.add((await planOf(String(seed))).workload!.valueBytes);
   expect(sizes).toEqual(new Set([undefined, 1_024, 16_384]));
-  expect((await planOf(NO_FAULTS)).workload!.valueBytes).toBe(16_384);
+  expect((await planOf(NO_FAULTS)).workload).toMatchObject({ valueBytes: 16_384, hasFullValues: true });
 });
 
 it('reports data loss as harm even if the scenario has its own checks', SLOW, async () => {

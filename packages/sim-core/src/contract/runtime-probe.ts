@@ -85,6 +85,8 @@ export interface RuntimeProbe extends Probe {
   usePageCache(): PageCache;
   /** Whether the scenario declares that its file systems keep writes in order. */
   hasOrderedWrites(): boolean;
+  /** Whether this run's TCP segments between nodes are as large as those on loopback. */
+  hasSegmentOffload(): boolean;
   /** Whether the disk has no writes left to sync, even if the program hasn't yet been told that its sync finished. */
   isDiskClean(): boolean;
   /** Whether a fault has made one of the node's file operations fail since it last booted. */

@@ -76,6 +76,8 @@ export interface WorldSpec {
   readonly disk: DiskOptions;
   /** Whether a sync that saves one directory change also saves all earlier ones. Default: false. */
   readonly hasOrderedWrites?: boolean;
+  /** Whether TCP delivers up to 64 KiB in one segment, as network cards with offloading do. Default: false. */
+  readonly hasSegmentOffload?: boolean;
   /** Functions that find the node with each role when a fault starts. Returning undefined skips the fault. */
   readonly roles?: Readonly<Record<string, (view: WorldView) => NodeId | undefined>>;
   /** Limits how many nodes faults may damage or impair. A fault that exceeds the budget does not start. */

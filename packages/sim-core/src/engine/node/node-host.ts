@@ -323,6 +323,10 @@ class HostProbe implements RuntimeProbe {
     return this.#node.disk.usePageCache();
   }
 
+  hasSegmentOffload(): boolean {
+    return this.#world.hasSegmentOffload;
+  }
+
   hasOrderedWrites(): boolean {
     return this.#world.hasOrderedWrites;
   }
