@@ -7,7 +7,7 @@ import { MILLISECOND, SECOND, type Micros, type NodeId } from '@barksim/sim-core
 import type { OpenRun } from '@barksim/sim-core/internal';
 import { findReplicated, type GroupPath } from './traffic.ts';
 
-const SAMPLE_MICROS: Micros = 2 * SECOND;
+const MIN_SAMPLE_MICROS: Micros = 2 * SECOND;
 const LONGEST_MICROS: Micros = 10 * SECOND;
 /** The minimum timeout to report. Fault lengths are based on it, and shorter faults end before TCP retransmits. */
 const SHORTEST_MICROS: Micros = 200 * MILLISECOND;
@@ -23,19 +23,31 @@ export function findBlackBoxClusters(contacts: readonly GroupPath[], cluster: Cl
   return cluster.hasOnlyBlackBoxes ? findReplicated({ paths }, cluster) : [];
 }
 
+/** The messages in a stretch of the profiling run in which no client is active. */
+export class IdleSample {
+  /** The sender and receiver of each message. */
+  readonly messages: (readonly NodeId[])[] = [];
+  micros: Micros = 0;
+
+  extend(run: OpenRun, untilMicros: Micros): void {
+    this.micros += Math.max(0, untilMicros - run.nowMicros);
+    run.runUntil(untilMicros, () => {
+      if (run.view.handledFrom !== run.eventNode) this.messages.push([run.view.handledFrom, run.eventNode]);
+      return false;
+    });
+  }
+}
+
 /** Crashes the leader and returns how long the others take to react, if they do. Call this last in a profiling run. */
-export function measureElectionTimeout(run: OpenRun, members: readonly NodeId[]): Micros | undefined {
+export function measureElectionTimeout(run: OpenRun, members: readonly NodeId[], idle: IdleSample): Micros | undefined {
   if (members.length < 3) return undefined;
-  const usual: NodeId[][] = [];
-  run.runUntil(run.nowMicros + SAMPLE_MICROS, () => {
-    if (isMessageAmong(run, members)) usual.push([run.view.handledFrom, run.eventNode]);
-    return false;
-  });
+  if (idle.micros < MIN_SAMPLE_MICROS) idle.extend(run, run.nowMicros + MIN_SAMPLE_MICROS - idle.micros);
+  const usual = idle.messages.filter((ends) => ends.every((node) => members.includes(node)));
   const countWithout = (node: NodeId): number => usual.filter((ends) => !ends.includes(node)).length;
   const leader = members.toSorted((left, right) => countWithout(left) - countWithout(right))[0]!;
   const others = members.filter((node) => node !== leader);
   run.crash(leader);
-  const waitedMicros = awaitSurge(run, others, (2 * countWithout(leader)) / SAMPLE_MICROS);
+  const waitedMicros = awaitSurge(run, others, (2 * countWithout(leader)) / idle.micros);
   return waitedMicros === undefined ? undefined : Math.max(waitedMicros, SHORTEST_MICROS);
 }
 

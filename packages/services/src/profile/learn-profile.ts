@@ -18,9 +18,9 @@ import { SECOND, type Micros, type RunReport } from '@barksim/sim-core';
 import type { ProfilingProbe } from '../watch/service-status.ts';
 import { TEST_NODE, type Workload } from '../workload/planned-steps.ts';
 import { progressOf } from '../workload/test-contract.ts';
-import { findBlackBoxClusters, measureElectionTimeout } from './election-timeout.ts';
+import { findBlackBoxClusters, IdleSample, measureElectionTimeout } from './election-timeout.ts';
 import { LineKinds } from './line-kinds.ts';
-import { LongTimerWatch } from './long-timers.ts';
+import { LongTimerWatch, workSoFar } from './long-timers.ts';
 import { expectPorts, findPorts, finishIfPortsHold, type PortSetup } from './ports.ts';
 import { refuseUnmetReady } from './unmet-ready.ts';
 import { findReplicated, learnTraffic, type Traffic } from './traffic.ts';
@@ -100,7 +100,11 @@ function runProfiling(
     const report = finish(run);
     if (report === undefined) return undefined;
     const { profilingRun } = run.profile();
-    const test = workload && finishTest(run, report, cluster, ports);
+    // Linux programs are slow to simulate, so their idle time is only spent once.
+    const idleStart = cluster.hasOnlyBlackBoxes ? workSoFar(run) : undefined;
+    const idle = new IdleSample();
+    const test = workload && readTiming(run, report, cluster, ports);
+    if (test !== undefined) idle.extend(run, test.untilMicros + CHECK_MICROS);
     const activity = { ...run.profile(), profilingRun, rareLines: lines.rare };
     const usual = { ...behavior.toPlan(run), ...lines.toPlan() };
     // Measuring traffic and long timers can advance the run, so do that last.
@@ -112,9 +116,9 @@ function runProfiling(
       })),
       bootEndMicros: test.bootedMicros - test.replayedMicros,
       pace: test.pace,
-      longTimers: timers.conclude(run, test.pace.readyMicros, findReplicated(traffic, cluster).length > 0),
+      longTimers: timers.conclude(run, test.pace.readyMicros, findReplicated(traffic, cluster).length > 0, idleStart),
     };
-    return { profile: withElectionTimeout({ ...activity, ...timing, usual, traffic }, run, setup), report };
+    return { profile: withElectionTimeout({ ...activity, ...timing, usual, traffic }, run, setup, idle), report };
   } finally {
     run.dispose();
   }
@@ -130,20 +134,24 @@ interface FinishedTest {
   readonly replayedMicros: Micros;
 }
 
-/** Lets the system settle after the final check, and returns the test's timing. */
-function finishTest(run: ProfilingRun, report: RunReport, cluster: Cluster, ports: Workload['ports']): FinishedTest {
+/** Throws if the test never got past its setup. */
+function readTiming(run: ProfilingRun, report: RunReport, cluster: Cluster, ports: Workload['ports']): FinishedTest {
   const progress = progressOf(run.view);
   if (progress?.readyMicros === undefined) refuseUnmetReady(run, cluster, report);
   const { readyMicros = 0, checkingSinceMicros = run.nowMicros, stepMicros = {} } = progress ?? {};
   const { unreplayed, replayedMicros = readyMicros, setupSinceMicros = readyMicros } = progress ?? {};
-  run.runUntil(checkingSinceMicros + CHECK_MICROS);
   const pace = { ports, readyMicros, stepMicros, ...(unreplayed && { unreplayed }) };
   return { pace, bootedMicros: setupSinceMicros, replayedMicros, untilMicros: checkingSinceMicros };
 }
 
-function withElectionTimeout(profile: ServiceProfile, run: ProfilingRun, setup: ServiceSetup): ServiceProfile {
+function withElectionTimeout(
+  profile: ServiceProfile,
+  run: ProfilingRun,
+  setup: ServiceSetup,
+  idle: IdleSample,
+): ServiceProfile {
   const [members = []] = findBlackBoxClusters(profile.contacts, setup.cluster);
-  const electionMicros = setup.drawsFaults ? measureElectionTimeout(run, members) : undefined;
+  const electionMicros = setup.drawsFaults ? measureElectionTimeout(run, members, idle) : undefined;
   if (electionMicros === undefined) return profile;
   return { ...profile, electionMicros, timeouts: [electionMicros], timers: [electionMicros] };
 }

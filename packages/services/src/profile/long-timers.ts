@@ -15,6 +15,12 @@ const AFFORDABLE_EVENTS = 10_000;
 /** Limits the time and events spent measuring how many events the system generates while idle. */
 const SAMPLE = { micros: 20 * SECOND, events: 300 };
 
+type Work = Pick<OpenRun, 'nowMicros' | 'events' | 'extraWork'>;
+
+export function workSoFar({ nowMicros, events, extraWork }: OpenRun): Work {
+  return { nowMicros, events, extraWork };
+}
+
 export class LongTimerWatch {
   readonly #timers: { readonly site: string; readonly timer: Timeout; readonly dueMicros: Micros }[] = [];
 
@@ -27,12 +33,12 @@ export class LongTimerWatch {
    * Returns when the long timers are due, and which are too far off to wait for. Call this after the test has finished.
    *
    * Advances the run briefly to measure the cost of simulating idle time. If `hasBusyServers` is set, that cost
-   * includes the real servers' background work.
+   * includes the real servers' background work. `idleStart` makes the idle time since then count toward the sample.
    */
-  conclude(run: OpenRun, fromMicros: Micros, hasBusyServers: boolean): LongTimers {
-    const { nowMicros, events, extraWork } = run;
+  conclude(run: OpenRun, fromMicros: Micros, hasBusyServers: boolean, idleStart = workSoFar(run)): LongTimers {
+    const { nowMicros, events, extraWork } = idleStart;
     const isFull = (): boolean => run.events >= events + SAMPLE.events;
-    run.runUntil(nowMicros + SAMPLE.micros, isFull);
+    if (!isFull()) run.runUntil(nowMicros + SAMPLE.micros, isFull);
     const work = run.events - events + (hasBusyServers ? run.extraWork - extraWork : 0);
     const microsPerEvent = (isFull() ? run.nowMicros - nowMicros : SAMPLE.micros) / Math.max(1, work);
     const affordableMicros = Math.min(Math.round(AFFORDABLE_EVENTS * microsPerEvent), LONGEST_MICROS);
