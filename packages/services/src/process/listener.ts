@@ -139,10 +139,11 @@ function listenForActivity(guest: Guest, activity: GuestActivity): GuestListener
  * out to be an operation's timeout. Timers set by Node.js itself are included, because that's how socket timeouts are
  * set, but Node's internal intervals are ignored.
  */
-function watchTimer({ probe }: Guest, timer: Timeout): (() => void) | undefined {
+function watchTimer({ probe, options }: Guest, timer: Timeout): (() => void) | undefined {
   if (probe.watchTimer === undefined) return undefined;
   const { isInterval, delayMicros } = timer;
-  const site = locateCall(currentStack());
+  // A real server's relay sets a timer for every wakeup, and stack traces are slow.
+  const site = options.createDevice === undefined ? locateCall(currentStack()) : 'its wakeups';
   if (site !== undefined) (probe as ProfilingProbe).watchOwnTimer?.(site, timer);
   return site === undefined && isInterval
     ? undefined

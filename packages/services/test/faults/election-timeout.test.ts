@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { MILLISECOND, SECOND } from '@barksim/sim-core';
-import { measureElectionTimeout } from '../../src/profile/election-timeout.ts';
+import { IdleSample, measureElectionTimeout } from '../../src/profile/election-timeout.ts';
 
 const MEMBERS = [0, 1, 2];
 
@@ -26,6 +26,6 @@ function profilingRunOf(timeoutMicros: number): any {
 }
 
 it('measures the election timeout up to the takeover, ignoring probes between followers', () => {
-  expect(measureElectionTimeout(profilingRunOf(2.7 * SECOND), MEMBERS)).toBe(2.7 * SECOND);
-  expect(measureElectionTimeout(profilingRunOf(Infinity), MEMBERS)).toBeUndefined();
+  expect(measureElectionTimeout(profilingRunOf(2.7 * SECOND), MEMBERS, new IdleSample())).toBe(2.7 * SECOND);
+  expect(measureElectionTimeout(profilingRunOf(Infinity), MEMBERS, new IdleSample())).toBeUndefined();
 });
