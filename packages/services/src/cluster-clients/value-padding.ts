@@ -34,8 +34,9 @@ export class ValuePadding {
     const random = new SeededStreams(value).stream('padding');
     const bytes = random.int(this.#minBytes, this.#maxBytes);
     const start = `${value}..${bytes}`;
-    const letters = Array.from({ length: bytes - start.length }, () => LETTERS[random.int(0, LETTERS.length - 1)]);
-    this.#sent.set(value, letters.length === 0 ? value : start + letters.join(''));
+    let padded = start;
+    while (padded.length < bytes) padded += LETTERS[random.int(0, LETTERS.length - 1)];
+    this.#sent.set(value, padded === start ? value : padded);
     return this.#sent.get(value)!;
   }
 

@@ -65,6 +65,8 @@ export interface ServiceSetup extends PortSetup {
 
 /** How long the profiling run continues after the final check starts. */
 const CHECK_MICROS: Micros = 4 * SECOND;
+/** The same for Linux programs, which are slower to simulate, and whose timers we can't see anyway. */
+const BLACK_BOX_CHECK_MICROS: Micros = 2 * SECOND;
 
 /** Returns the results of the scenario's profiling run, which must already have finished. */
 export function profileOf(scenario: ExtendedScenario): ServiceProfile {
@@ -104,7 +106,8 @@ function runProfiling(
     const idleStart = cluster.hasOnlyBlackBoxes ? workSoFar(run) : undefined;
     const idle = new IdleSample();
     const test = workload && readTiming(run, report, cluster, ports);
-    if (test !== undefined) idle.extend(run, test.untilMicros + CHECK_MICROS);
+    const checkMicros = cluster.hasOnlyBlackBoxes ? BLACK_BOX_CHECK_MICROS : CHECK_MICROS;
+    if (test !== undefined) idle.extend(run, test.untilMicros + checkMicros);
     const activity = { ...run.profile(), profilingRun, rareLines: lines.rare };
     const usual = { ...behavior.toPlan(run), ...lines.toPlan() };
     // Measuring traffic and long timers can advance the run, so do that last.

@@ -2,6 +2,7 @@
 import type { Cluster } from '@barksim/authoring/internal';
 import { IDLE_LIMITS, SECOND, type Micros, type NodeFeature, type NodeId } from '@barksim/sim-core';
 import type { OpenRun } from '@barksim/sim-core/internal';
+import { TEST_NODE } from '../workload/planned-steps.ts';
 
 /** The group that opens connections, and the group that accepts them. */
 export type GroupPath = readonly [from: string, to: string];
@@ -35,7 +36,9 @@ export function learnTraffic(run: OpenRun, cluster: Cluster, findsIdlePaths: boo
     const isBlackBox = ids.some((id) => cluster.nodeKinds[id]!.isBlackBox === true);
     return [group, isBlackBox ? ['UTC'] : statusesOf(group).flatMap(({ timeZones }) => timeZones)];
   });
-  const idlePaths = findsIdlePaths ? findIdlePaths(run, withoutReadyMade(paths, cluster), cluster) : [];
+  // Waiting for the test's own connections to close would cost seconds of a Linux cluster's heartbeats.
+  const candidates = paths.filter(([from]) => from !== TEST_NODE || !cluster.hasOnlyBlackBoxes);
+  const idlePaths = findsIdlePaths ? findIdlePaths(run, withoutReadyMade(candidates, cluster), cluster) : [];
   return { paths, idlePaths, timeZones: Object.fromEntries(zones) };
 }
 
