@@ -13,7 +13,7 @@ import {
   findUnstarted,
   findUnusedServer,
 } from './processes.ts';
-import { listRecordedRoutes, listSteps, listWrites } from './steps.ts';
+import { findMissingRecordings, listRecordedRoutes, listSteps, listWrites } from './steps.ts';
 import { listTrials } from './trials.ts';
 
 /** `clusterGroups` maps each group that should form a cluster to its possible peer groups. */
@@ -33,7 +33,7 @@ export function obligationsOf(clusterGroups: ReadonlyMap<string, string[]>, hasT
       findUnusedServer,
     ],
     slow: [findUnfinished],
-    ofRunWithFaults: findFailedRequests,
+    ofRunWithFaults: (report) => [...findFailedRequests(report), ...findMissingRecordings(report)],
     ofCampaign: (tested) => [
       ...findIdleGroups(tested),
       ...finalCheckReads(tested),

@@ -46,6 +46,13 @@ export function listRecordedRoutes(report: RunReport): Obligation[] {
   });
 }
 
+/** Lists the recordings that don't exist. Their steps send nothing, so no request fails either. */
+export function findMissingRecordings({ tested: { steps = {} } }: RunReport): Obligation[] {
+  return Object.entries(steps).flatMap(([subject, { unreplayed }]) =>
+    unreplayed === undefined ? [] : [{ rule: 'steps/succeed', subject, missing: Object.keys(unreplayed).join(' ') }],
+  );
+}
+
 /** Requires at least one successful write if the scenario has a database, recorded requests or a write request. */
 export function listWrites(report: RunReport): Obligation[] {
   if (report.tested.databases === undefined) return [];

@@ -86,7 +86,7 @@ describe("a failure's page", () => {
       .getByRole('status')
       .filter({ hasText: /^Without .* to .*: / })
       .waitFor();
-    expect(await page.getByRole('group', { name: 'Run' }).getByRole('button').count()).toBe(3);
+    expect(await page.getByRole('group', { name: 'Run' }).getByRole('button').count()).toBe(2);
   });
 
   it('saves a changed run that also fails', async (context) => {
