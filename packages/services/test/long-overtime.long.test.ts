@@ -29,12 +29,13 @@ const scenario = defineScenario({
   checks: [eventually('never', () => false)],
 });
 
-it("a campaign runs overtime only once, and its report and story show the full run's failure", async () => {
+it("a failure's rerun and story skip overtime, but show the full run's failure", async () => {
   const { events, fingerprint, violations } = runSeed(scenario, 'no-faults');
   executedTicks = 0;
   const { failures, nondeterministic } = await runCampaign({ scenario, seeds: firstSeeds(1), checksSample: false });
   withStory(scenario, failures[0]!.failure!);
-  expect(executedTicks).toBeLessThan(1.2 * events);
+  // The `no-faults` seed watches the check's fields, so if it fails, it runs in full once more without doing that.
+  expect(executedTicks).toBeLessThan(2.2 * events);
   expect(nondeterministic).toEqual([]);
   expect(failures[0]!.failure).toMatchObject({ events, fingerprint, violation: violations[0] });
 });

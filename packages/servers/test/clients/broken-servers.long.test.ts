@@ -238,7 +238,9 @@ describe('a hand-written program that never reads data from before its own resta
     const own = { ...options, nodes, faults: { kinds: ['crash'], on: ['client'] } } as const;
     const undeclared = await run(barksim.defineScenario(own));
     expect(undeclared.gaps).toMatchObject([{ text: expect.stringContaining('If client stores no data') }]);
-    const declared = await run(barksim.defineScenario({ ...own, disable: ['operations/succeed:read-back/client'] }));
+    const declared = await run(
+      barksim.defineScenario({ ...own, rules: { disable: ['operations/succeed:read-back/client'] } }),
+    );
     expect(declared.gaps).toEqual([]);
   });
 

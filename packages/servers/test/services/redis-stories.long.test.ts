@@ -129,7 +129,7 @@ describe('a story', () => {
     expect(long).toEqual(short);
   });
 
-  it('executes the run twice, and takes the stack traces of a large program only near its lines', async () => {
+  it('executes a large program once more, in order to take stack traces only near its lines', async () => {
     const app = `${USE_CLIENT}
       const sleep = () => new Promise((resolve) => setTimeout(resolve, 1));
       setTimeout(async () => {
@@ -142,7 +142,7 @@ describe('a story', () => {
     const stacks = vi.spyOn(Error, 'captureStackTrace');
     onTestFinished(() => void vi.restoreAllMocks());
     expect((await storyOf({ redis, app })).join('\n')).toMatch(/GET job7.* \(app.mjs:6\)/);
-    expect(worlds).toHaveBeenCalledTimes(2);
+    expect(worlds).toHaveBeenCalledTimes(3);
     expect(stacks.mock.calls.length).toBeLessThan(2_000);
   });
 });

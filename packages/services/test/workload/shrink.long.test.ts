@@ -54,7 +54,8 @@ function failWith(scenario: Scenario, faults: readonly Fault[], name = 'add', cl
       atMicros: number * SECOND,
       seed: 0,
     }));
-    const plan: Plan = { settings, faults, workload: { ...workload!, steps }, faultsEndMicros: FAULTS_END_MICROS };
+    const timed = { ...workload!, steps, isSelfPaced: false };
+    const plan: Plan = { settings, faults, workload: timed, faultsEndMicros: FAULTS_END_MICROS };
     return failureOf(scenario, runSeed(scenario, '1', { plan }))!;
   });
 }
