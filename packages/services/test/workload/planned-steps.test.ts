@@ -8,6 +8,7 @@ it('a failure file can contain every workload field', () => {
     bursts: [{ atMicros: 1 }],
     startDelayMicros: 1_000,
     valueBytes: 512,
+    hasFullValues: true,
     ports: {},
     stepLimitMicros: 1,
     steps: [step],

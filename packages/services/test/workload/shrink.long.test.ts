@@ -54,7 +54,7 @@ function failWith(scenario: Scenario, faults: readonly Fault[], name = 'add', cl
       atMicros: number * SECOND,
       seed: 0,
     }));
-    const timed = { ...workload!, steps, isSelfPaced: false };
+    const { isSelfPaced: _isSelfPaced, ...timed } = { ...workload!, steps };
     const plan: Plan = { settings, faults, workload: timed, faultsEndMicros: FAULTS_END_MICROS };
     return failureOf(scenario, runSeed(scenario, '1', { plan }))!;
   });

@@ -183,7 +183,7 @@ describe('a step', () => {
     const { drawsNoFaults: _drawsNoFaults, ...plan } = (await run(scenario, NO_FAULTS)).plan;
     const steps = [{ name: 'add', number: 1, client: 1, atMicros: 4 * SECOND, seed: 0 }];
     const faults = [{ kind, nodes: [0], at: 3.5 * SECOND, until: 4.5 * SECOND }];
-    const workload = { ...plan.workload!, steps, isSelfPaced: false };
+    const { isSelfPaced: _isSelfPaced, ...workload } = { ...plan.workload!, steps };
     return run(scenario, '1', { plan: { ...plan, workload, faults, faultsEndMicros: 8 * SECOND }, trace() {} });
   }
 
