@@ -1,13 +1,9 @@
 packages:
   - packages/*
   - docs
-# vitest's bundler ships its binary in the package; its install script only checks it.
+# These packages ship their binaries, so their install scripts only check them or print advice.
 allowBuilds:
-  esbuild: true
-onlyBuiltDependencies:
-  - esbuild
-# These ship their binaries too. The script of protobufjs only prints advice.
-ignoredBuiltDependencies:
-  - bcrypt
-  - better-sqlite3
-  - protobufjs
+  bcrypt: false
+  better-sqlite3: false
+  esbuild: false
+  protobufjs: false

@@ -17,7 +17,7 @@ const declarations: BuildOptions = {
   input: 'dist/nodes.d.ts',
   external: Object.keys(ENTRIES),
   checks: { pluginTimings: false },
-  plugins: [dts({ dtsInput: true, emitDtsOnly: true, tsconfig: false })],
+  plugins: [dts({ dtsOnly: true, generator: 'oxc', tsconfig: false })],
   output: { dir: 'bundle', paths: ENTRIES },
 };
 

@@ -50,12 +50,11 @@ const COMMAND_LINE = /[/\\]barksim[/\\](src|dist)[/\\]main\./;
 
 /**
  * Most commands end within seconds, and V8's optimizing compilers would spend up to a quarter of that processor time on
- * code that doesn't stay hot. So we make them wait longer. Node.js 20 doesn't have these flags.
+ * code that doesn't stay hot. So we make them wait longer.
  */
 const OPTIMIZE_LATER = [
-  'if (Number.parseInt(process.versions.v8) >= 12)',
-  "  for (const flag of ['--invocation-count-for-maglev=2000', '--invocation-count-for-turbofan=30000'])",
-  "    process.getBuiltinModule('node:v8').setFlagsFromString(flag);",
+  "for (const flag of ['--invocation-count-for-maglev=2000', '--invocation-count-for-turbofan=30000'])",
+  "  process.getBuiltinModule('node:v8').setFlagsFromString(flag);",
 ];
 
 const traceablePrograms: Plugin = {
@@ -68,7 +67,7 @@ const traceablePrograms: Plugin = {
       return [
         '#!/usr/bin/env node',
         'process.setSourceMapsEnabled(true);',
-        ...(RUNS_CAMPAIGNS.test(id) ? ["process.getBuiltinModule('node:module').enableCompileCache?.();"] : []),
+        ...(RUNS_CAMPAIGNS.test(id) ? ["process.getBuiltinModule('node:module').enableCompileCache();"] : []),
         ...(COMMAND_LINE.test(id) ? OPTIMIZE_LATER : []),
         `const program = await import(${JSON.stringify(`./${path.basename(id, TRACEABLE)}`)});`,
         'export default program.default;',
@@ -146,7 +145,7 @@ const copiedSources: Plugin = {
   },
 };
 
-/** Copied into the bundle because its package requires a newer Node.js than barksim, and so can't be a dependency. */
+/** Copied into the bundle, so that users don't have to install the rest of its package. */
 const SQLITE = '@sqlite.org/sqlite-wasm/sqlite3.wasm';
 
 const copiedSqlite: Plugin = {

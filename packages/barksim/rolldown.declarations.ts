@@ -10,7 +10,7 @@ const declarations: BuildOptions = {
   platform: 'node',
   external,
   checks: { pluginTimings: false },
-  plugins: [dts({ dtsInput: true, emitDtsOnly: true, tsconfig: false })],
+  plugins: [dts({ dtsOnly: true, generator: 'oxc', tsconfig: false })],
   output: {
     dir: fileAt('types'),
     cleanDir: true,
@@ -21,7 +21,7 @@ const declarations: BuildOptions = {
 const commonJsDeclarations: BuildOptions = {
   ...declarations,
   input: { jest: fileAt('dist/entries/jest.d.ts'), prisma: fileAt('../onboarding/dist/prisma/wasm-engine.d.ts') },
-  plugins: [dts({ dtsInput: true, emitDtsOnly: true, tsconfig: false })],
+  plugins: [dts({ dtsOnly: true, generator: 'oxc', tsconfig: false })],
   output: { dir: fileAt('types'), entryFileNames: '[name].d.cts' },
 };
 

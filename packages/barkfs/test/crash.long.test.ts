@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { sized } from '../../../testing/test-kit.ts';
 import { ignoring } from '../src/http-error.ts';
@@ -33,7 +33,7 @@ test(`files match what clients were told after kill -9 of some nodes, then all o
   const untilComplete = (): Promise<void> =>
     until(async () => (status = await client.status().catch(ignoring(503))) && isComplete(status));
 
-  const rounds = fc.sample(ROUND, { seed: SEED, numRuns: KILLS, unbiased: true });
+  const rounds = await fc.sample(fc.noBias(ROUND), { seed: SEED, numRuns: KILLS });
   for (const [round, { lots, acks, uploadBytes }] of rounds.entries()) {
     await untilComplete();
     const isVictim = (name: string, node: number): boolean =>

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { findFirstViolation } from '../src/check-prefixes.ts';
 import type { Operation } from '../src/history/operation.ts';
@@ -84,7 +84,7 @@ const PLANNED = fc.record({
   fate: fc.constantFrom('answered', 'answered', 'committed silently', 'dropped'),
 });
 
-it('passes any serial execution, with overlapping calls and timeouts', () => {
+it('passes any serial execution, with overlapping calls and timeouts', async () => {
   const passes = fc.property(fc.array(PLANNED, { maxLength: 12 }), (planned) => {
     const lists = { x: [] as number[], y: [] as number[] };
     const scripts = planned.map(({ steps, earlierBy, laterBy, fate }, at): Script => {
@@ -97,5 +97,5 @@ it('passes any serial execution, with overlapping calls and timeouts', () => {
     });
     expect(check(scripts)).toEqual({ verdict: 'ok' });
   });
-  fc.assert(passes, { numRuns: 300, seed: 1 });
+  await fc.assert(passes, { numRuns: 300, seed: 1 });
 });

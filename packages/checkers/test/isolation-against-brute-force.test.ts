@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { IS_LONG_RUN, sized } from '../../../testing/test-kit.ts';
 import { ISOLATION_LEVELS, isolationLevels } from '../src/transactions/isolation-levels.ts';
@@ -8,9 +8,9 @@ import { randomTransactions } from './random-transactions.ts';
 const RUNS = Number(process.env['BRUTE_FORCE_RUNS'] ?? sized(IS_LONG_RUN ? 2_000 : 400, 20_000));
 
 describe('isolation levels', () => {
-  it(`match their axioms on ${RUNS} random histories, and the witnesses violate them`, () => {
+  it(`match their axioms on ${RUNS} random histories, and the witnesses violate them`, async () => {
     const counts = new Map<string, number>();
-    fc.assert(
+    await fc.assert(
       fc.property(randomTransactions, (transactions) => {
         for (const { level, holds, witness } of isolationLevels(transactions)) {
           const expected = hasLevelByBruteForce(transactions, level);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { IS_LONG_RUN, sampled, sized } from '../../../testing/test-kit.ts';
 import {
@@ -172,7 +172,7 @@ const CASES = [
 describe(`brute force confirms the verdicts and witnesses for ${RUNS} random histories`, () => {
   it.each(sampled(CASES, 5))(
     '%s, by %s',
-    (_name, _checker, check, specification, operations) => {
+    async (_name, _checker, check, specification, operations) => {
       let linearizable = 0;
       const isCorrect = (history: readonly Operation[], verdict: LinearizabilityVerdict): boolean => {
         if (isLinearizableByBruteForce(history, specification)) return verdict.verdict !== 'violation';
@@ -181,7 +181,7 @@ describe(`brute force confirms the verdicts and witnesses for ${RUNS} random his
         const isProof = witness.includes(blocked) && !isLinearizableByBruteForce(witness, specification);
         return isProof && !explanation.includes('undefined');
       };
-      fc.assert(
+      await fc.assert(
         fc.property(randomOperations({ operations, maxOperations: 6, keys: KEYS }), (history) => {
           const verdict = check(history, specification);
           if (verdict.verdict === 'ok') linearizable += 1;

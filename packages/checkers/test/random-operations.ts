@@ -1,5 +1,5 @@
 /** Small random histories of any model. Each operation is decoded from one integer, which makes shrinking fast. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Operation } from '../src/index.ts';
 
 /** The possible values of an operation. */

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Transaction, TransactionStep } from '../src/transactions/transaction.ts';
 import { digitsOf } from './random-operations.ts';
 

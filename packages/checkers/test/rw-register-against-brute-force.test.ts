@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { IS_LONG_RUN, sampled, sized } from '../../../testing/test-kit.ts';
 import { checkReadWriteRegister } from '../src/transactions/check-anomalies.ts';
@@ -28,9 +28,9 @@ function inOwnSessions(transactions: readonly Transaction[]): Transaction[] {
 describe('rw-register', () => {
   it.each(sampled(MODELS, 1))(
     `agrees with brute force for %s on ${RUNS} random histories`,
-    (model, level, sessions) => {
+    async (model, level, sessions) => {
       const counts = { ok: 0, violation: 0, unknown: 0 };
-      fc.assert(
+      await fc.assert(
         fc.property(randomTransactions, (transactions) => {
           const { verdict } = checkReadWriteRegister(transactions, { model });
           counts[verdict] += 1;
@@ -47,8 +47,8 @@ describe('rw-register', () => {
     300_000,
   );
 
-  it('has a serial order if and only if it is strict serializable', () => {
-    fc.assert(
+  it('has a serial order if and only if it is strict serializable', async () => {
+    await fc.assert(
       fc.property(randomTransactions, (transactions) => {
         expect(hasSerialOrder(atomicHistory(transactions))).toBe(
           hasLevelByBruteForce(transactions, 'strict serializable'),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sized } from '../../../testing/test-kit.ts';
 import { consistencyTable, register, type Operation } from '../src/index.ts';
@@ -35,9 +35,9 @@ const randomHistories = fc.array(fc.nat(0x7fffffff), { minLength: 2, maxLength: 
 });
 
 describe('session models', () => {
-  it(`match their definitions on ${RUNS} random histories, and the witnesses violate them`, () => {
+  it(`match their definitions on ${RUNS} random histories, and the witnesses violate them`, async () => {
     const counts = new Map<string, number>();
-    fc.assert(
+    await fc.assert(
       fc.property(randomHistories, (operations) => {
         for (const { model, holds, witness } of consistencyTable(operations, register())) {
           const expected = hasModelByBruteForce(operations, model);

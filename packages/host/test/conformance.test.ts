@@ -11,7 +11,7 @@ import {
   type Scenario,
 } from '@barksim/sim-core';
 import { ScriptedDisk } from '@barksim/sim-core/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { sized, SLOW } from '../../../testing/test-kit.ts';
 import { formatNode } from '../src/index.ts';

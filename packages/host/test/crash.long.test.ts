@@ -6,7 +6,7 @@ import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { FOLLOWS_CAPTURE, mergeCaptures, QUIET_LINK, runSeed } from '@barksim/sim-core';
 import type { AnyProgram, CapturedBoot, RunReport, Scenario } from '@barksim/sim-core';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { localCluster, openDisk, startTestNode, temporaryDirectory } from './fixtures.ts';
 import { BLOCK_BYTES, store } from './programs/store.mjs';
@@ -23,7 +23,8 @@ async function killUnderLoad(directory: string, captured?: string): Promise<{ nu
   const put = (count: number): void => {
     for (let i = 0; i < count; i += 1) client.input({ type: 'put', number: number++ });
   };
-  for (const loadMillis of fc.sample(fc.integer({ min: 1, max: 20 }), { seed: 1, numRuns: KILLS, unbiased: true })) {
+  const loads = await fc.sample(fc.noBias(fc.integer({ min: 1, max: 20 })), { seed: 1, numRuns: KILLS });
+  for (const loadMillis of loads) {
     const server = fork(new URL('programs/store-process.mjs', import.meta.url), [
       JSON.stringify({ ...shared, name: 'n2', directory }),
     ]);

@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import net from 'node:net';
 import path from 'node:path';
 import type { AnyProgram } from '@barksim/sim-core';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { SLOW } from '../../../testing/test-kit.ts';
 import { decode } from '../src/encoding.ts';
@@ -35,7 +35,7 @@ function collectedLog(): { log: Logger; has: (text: string) => boolean } {
   return { log: (...line) => lines.push(JSON.stringify(line)), has: (text) => lines.join().includes(text) };
 }
 
-test('any plain data survives frames that arrive in pieces of any size', SLOW, () => {
+test('any plain data survives frames that arrive in pieces of any size', SLOW, async () => {
   const values = [
     fc.double(),
     fc.string({ unit: 'binary' }),
@@ -55,7 +55,7 @@ test('any plain data survives frames that arrive in pieces of any size', SLOW, (
     for (let at = 0; at < bytes.length; at += size) read(bytes.subarray(at, at + size));
     expect(received).toEqual(sent);
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
 test('a node reconnects over TLS after its peer restarts', async () => {

@@ -1,5 +1,5 @@
 import { extendChecksum, payloadBytes } from '@barksim/sim-core';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { overlayBytes } from '../../src/barkfs/bytes.ts';
 import { blockChecksums, blocksAreIntact, extendedChecksums } from '../../src/barkfs/checksum.ts';
@@ -14,8 +14,8 @@ describe('checksums (§5.2)', () => {
     expect(extendChecksum(0, '123456789')).toBe(0xcbf43926);
   });
 
-  it('can be updated for appended bytes without reading the existing ones', () => {
-    fc.assert(
+  it('can be updated for appended bytes without reading the existing ones', async () => {
+    await fc.assert(
       fc.property(bytes(40), bytes(40), (head, tail) => {
         const checksums = blockChecksums(head, BLOCK);
         const firstChanged = Math.floor(head.length / BLOCK);
@@ -26,8 +26,8 @@ describe('checksums (§5.2)', () => {
     );
   });
 
-  it('detect any changed byte, in its own block only', () => {
-    fc.assert(
+  it('detect any changed byte, in its own block only', async () => {
+    await fc.assert(
       fc.property(bytes(40), fc.nat(39), fc.integer({ min: 1, max: 255 }), (data, position, flip) => {
         fc.pre(position < data.length);
         const corrupt = overlayBytes(data, position, String.fromCharCode(data.charCodeAt(position) ^ flip));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   onChunkRemoved,
@@ -55,8 +55,8 @@ const changes = fc.array(
 );
 
 describe('the chunk directory', () => {
-  it('keeps its indexes consistent with a full scan after any sequence of changes', () => {
-    fc.assert(
+  it('keeps its indexes consistent with a full scan after any sequence of changes', async () => {
+    await fc.assert(
       fc.property(changes, (list) => {
         const master = makeMaster(BARKFS, CHUNKS);
         for (const [now, change] of list.entries()) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { applyMasterOperation } from '../../src/barkfs/metadata/apply-operation.ts';
 import { restoreCheckpoint, takeCheckpoint } from '../../src/barkfs/metadata/checkpoint.ts';
@@ -55,8 +55,8 @@ function replay(log: readonly MasterOperation[], metadata: MasterMetadata = empt
 }
 
 describe('operation log (§2.6.3)', () => {
-  it('produces the same metadata whether replayed from the start or from a checkpoint', () => {
-    fc.assert(
+  it('produces the same metadata whether replayed from the start or from a checkpoint', async () => {
+    await fc.assert(
       fc.property(operations, fc.nat(60), (log, cut) => {
         const living = replay(log.slice(0, cut));
         const checkpoint = takeCheckpoint(living);
@@ -70,8 +70,8 @@ describe('operation log (§2.6.3)', () => {
     );
   });
 
-  it('does not mutate the operations that it applies', () => {
-    fc.assert(
+  it('does not mutate the operations that it applies', async () => {
+    await fc.assert(
       fc.property(operations, (log) => {
         const before = structuredClone(log);
         replay(log);
@@ -80,8 +80,8 @@ describe('operation log (§2.6.3)', () => {
     );
   });
 
-  it('never lowers a version and never reuses a handle', () => {
-    fc.assert(
+  it('never lowers a version and never reuses a handle', async () => {
+    await fc.assert(
       fc.property(operations, (log) => {
         const metadata = emptyMetadata();
         const versions = new Map<number, number>();

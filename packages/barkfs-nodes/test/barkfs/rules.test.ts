@@ -1,5 +1,5 @@
 import { payloadText } from '@barksim/sim-core';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { correctChunkServerRules } from '../../src/barkfs/chunk-server/chunk-server-rules.ts';
 import { correctFileClientRules } from '../../src/barkfs/client/file-client-rules.ts';
@@ -14,9 +14,9 @@ import { OutboxHost } from './outbox-host.ts';
 const OPTIONS = makeBarkfsOptions({ masters: [0], chunkServers: [1, 2, 3] });
 
 describe('leases (§3.1)', () => {
-  it('expire at the primary before they expire at the master, for any drift within the bound', () => {
+  it('expire at the primary before they expire at the master, for any drift within the bound', async () => {
     const drift = fc.integer({ min: -OPTIONS.maxDriftPpm, max: OPTIONS.maxDriftPpm });
-    fc.assert(
+    await fc.assert(
       fc.property(drift, drift, (masterPpm, primaryPpm) => {
         const trueMicros = (clockMicros: number, driftPpm: number): number =>
           (clockMicros * 1_000_000) / (1_000_000 + driftPpm);
@@ -71,8 +71,8 @@ describe('new replicas (§4.2)', () => {
 });
 
 describe('clients (§2.4, §3.1)', () => {
-  it('split a write into one piece per chunk', () => {
-    fc.assert(
+  it('split a write into one piece per chunk', async () => {
+    await fc.assert(
       fc.property(fc.nat(3000), fc.integer({ min: 1, max: 2500 }), (offset, length) => {
         const data = 'barksim'.repeat(length).slice(0, length);
         const pieces = correctFileClientRules.planPieces({ f: 'write', path: '/a', offset, data }, OPTIONS);
@@ -106,8 +106,8 @@ describe('clients (§2.4, §3.1)', () => {
     expect(readRecords(two, seen)).toEqual([]);
   });
 
-  it('find records that contain arbitrary bytes', () => {
-    fc.assert(
+  it('find records that contain arbitrary bytes', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array(), (data) => {
         expect(payloadText(readRecords(encodeRecord('a', data))[0]!.data)).toBe(payloadText(data));
       }),

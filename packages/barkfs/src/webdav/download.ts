@@ -1,6 +1,6 @@
 /** GET and HEAD, with ranges and conditions (RFC 9110 §13, §14). */
 import { pipeline } from 'node:stream/promises';
-import parseRange from 'range-parser';
+import { combineRanges, parse, type Range } from 'range-parser';
 import type { FileEntry } from '../files/file-system.ts';
 import { HttpError } from '../http-error.ts';
 import { OWN_DIRECTORY } from '../files/paths.ts';
@@ -8,6 +8,8 @@ import { changedSince, etagOf, isExpected, namesEntry } from './conditions.ts';
 import { headerOf, reply, type Exchange } from './exchange.ts';
 import { CONTENT_TYPE, lastModifiedOf } from './properties.ts';
 
+/** range-parser's code for a well-formed range that lies outside the file. */
+const UNSATISFIABLE = 2;
 const FILE_HEADERS = { 'content-type': CONTENT_TYPE, 'accept-ranges': 'bytes' };
 const SELECTING_HEADERS = ['range', 'if-match', 'if-none-match', 'if-modified-since', 'if-unmodified-since'];
 
@@ -52,19 +54,15 @@ export async function download(exchange: Exchange): Promise<void> {
 }
 
 /** Returns the requested byte range, or undefined if the whole file should be sent. */
-function rangeOf(exchange: Exchange, entry: FileEntry): parseRange.Range | undefined {
+function rangeOf(exchange: Exchange, entry: FileEntry): Range | undefined {
   const header = headerOf(exchange, 'range');
   if (header === undefined || namesEntry(headerOf(exchange, 'if-range'), entry) === false) return undefined;
-  if (entry.size === 0 && /=\s*-0*[1-9]/.test(header)) return undefined;
-  // A suffix longer than the file means the whole file. Clamp it, because the parser would reject it.
-  const clamped = header.replace(
-    /([=,])\s*-(\d+)/g,
-    (_, before, length) => `${before}-${Math.min(length, entry.size)}`,
-  );
-  const ranges = parseRange(entry.size, clamped, { combine: true });
-  if (ranges === -1)
+  const { code, type, ranges } = parse(entry.size, header);
+  if (type !== 'bytes') return undefined;
+  if (ranges.length === 0 && code === UNSATISFIABLE)
     throw new HttpError(416, `${entry.path} is only ${entry.size} bytes long`, {
       'content-range': `bytes */${entry.size}`,
     });
-  return ranges !== -2 && ranges.type === 'bytes' && ranges.length === 1 ? ranges[0] : undefined;
+  const combined = combineRanges(ranges);
+  return combined.length === 1 ? combined[0] : undefined;
 }

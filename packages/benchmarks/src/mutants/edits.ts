@@ -56,6 +56,7 @@ export async function listEdits(code: string): Promise<LocatedEdit[]> {
 async function editsFromStryker(code: string): Promise<Edit[]> {
   const { mutants } = await new Instrumenter(SILENT).instrument([{ name: 'module.js', content: code, mutate: true }], {
     plugins: null,
+    legacyDecorators: false,
     ignorers: [],
     excludedMutations: SKIPPED_MUTATORS,
   });

@@ -1,5 +1,5 @@
 /** Generates sample values for the environment variables that a template such as `.env.example` leaves unset. */
-import { createHash, generateKeyPairSync, type KeyPairKeyObjectResult } from 'node:crypto';
+import { createHash, generateKeyPairSync, type KeyObject } from 'node:crypto';
 import type { Variables } from '../repository/settings.ts';
 import { DIALECT, expectServer } from './find-servers.ts';
 import { isDatabase, kindOfVariable, POSTGRES, SERVER_KINDS, type DatabaseKind } from './server-kinds.ts';
@@ -14,7 +14,7 @@ const APP_SECRET = /^SECRET(?:_KEY)?$|^(?:JWT|APP)_KEY$/;
 const AUTH_SETTING = /(?:JWT|SESSION|COOKIE|TOKEN|(?<!O)AUTH|^APP).*(?:SECRET|EXPIR|(?:PRIVATE|PUBLIC)_KEY)/;
 
 /** Generated key pairs, keyed by variable name prefix so that the public and private keys match. */
-const keyPairs = new Map<string, KeyPairKeyObjectResult>();
+const keyPairs = new Map<string, { publicKey: KeyObject; privateKey: KeyObject }>();
 
 /** Variable name patterns and their sample values. The first match wins. */
 const SAMPLES: readonly (readonly [RegExp, string])[] = [

@@ -92,7 +92,7 @@ export function readSourceMap(file: string, text: string, isWanted: (source: str
     const json = isInline ? Buffer.from(url.replace(INLINE_MAP, ''), 'base64') : fs.readFileSync(base);
     const payload = JSON.parse(json.toString()) as SourceMapPayload;
     const files = new Map<string, string>();
-    for (const source of payload.sources) {
+    for (const source of payload.sources.filter((name) => name !== null)) {
       const found = new URL(payload.sourceRoot ? `${payload.sourceRoot}/${source}` : source, base);
       const original = found.protocol === 'file:' ? fileURLToPath(found) : '';
       if (isWanted(original)) files.set(source, original);

@@ -11,7 +11,7 @@ export function isPath(name: unknown): name is PathLike {
  * Converts a Windows path, including one from Node's own `fs`, to a simulated path. Simulated paths are POSIX on every
  * platform, so `C:\app\main.js` becomes `/C:/app/main.js`, as in its file URL.
  */
-export function toSimulatedPath(file: string, host: path.PlatformPath = path): string {
+export function toSimulatedPath(file: string, host = path): string {
   if (host.sep === '/') return file;
   return file
     .replace(/^\\\\\?\\/, '')
@@ -20,7 +20,7 @@ export function toSimulatedPath(file: string, host: path.PlatformPath = path): s
 }
 
 /** Undoes `toSimulatedPath` for the real files that a program can read. Other strings are returned unchanged. */
-export function toHostPath(file: string, host: path.PlatformPath = path): string {
+export function toHostPath(file: string, host = path): string {
   return host.sep !== '/' && /^\/[a-z]:(?:\/|$)/i.test(file)
     ? host.normalize(`${file.slice(1, 3)}/${file.slice(4)}`)
     : file;

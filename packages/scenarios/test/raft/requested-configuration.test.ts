@@ -5,7 +5,7 @@ import {
   type ChangeRequest,
   type ChangeStep,
 } from '@barksim/barkfs-nodes/raft';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { requestedConfiguration } from '../../src/raft/properties/membership/requested-configuration.ts';
 
@@ -23,8 +23,8 @@ const request: fc.Arbitrary<ChangeRequest> = fc.record({
 });
 
 describe('the configuration after a request', () => {
-  it('is the same in the reference implementation and the node program', () => {
-    fc.assert(
+  it('is the same in the reference implementation and the node program', async () => {
+    await fc.assert(
       fc.property(fc.array(request, { maxLength: 8 }), (requests) => {
         let before = votersOnly([0, 1, 2, 3]);
         for (const each of requests) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MINUTE, type NodeClockOptions } from '../../src/index.ts';
 import { SimClock, type ClockChoice } from '../../src/clock/sim-clock.ts';
@@ -91,8 +91,8 @@ describe('a clock', () => {
     clock.settle(now);
   }
 
-  it('stays monotonic under any sequence of faults', () => {
-    fc.assert(
+  it('stays monotonic under any sequence of faults', async () => {
+    await fc.assert(
       fc.property(changes, fc.integer({ min: 9_000, max: 700_000 }), (list, stride) => {
         const clock = new SimClock(0, 0);
         let now = 0;
@@ -115,8 +115,8 @@ describe('a clock', () => {
     );
   });
 
-  it('stays exact across rate changes', () => {
-    fc.assert(
+  it('stays exact across rate changes', async () => {
+    await fc.assert(
       fc.property(changes, (list) => {
         const clock = new SimClock(0, 0);
         let now = 0;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { diskOfItsOwn, syncNow } from '../support/disk-of-its-own.ts';
 
@@ -15,7 +15,7 @@ describe('a file', () => {
     expect(disk.file('data').read(0, 2)).toEqual(bytes(1, 2));
   });
 
-  it('behaves like an array of bytes, with zeros where nothing was written', () => {
+  it('behaves like an array of bytes, with zeros where nothing was written', async () => {
     const action = fc.oneof(
       fc.record({ kind: fc.constant('write' as const), offset: fc.nat(40), bytes: fc.uint8Array({ maxLength: 20 }) }),
       fc.record({ kind: fc.constant('truncate' as const), length: fc.nat(50) }),
@@ -26,7 +26,7 @@ describe('a file', () => {
         { kind: 'reload' as const },
       ),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(action, { maxLength: 40 }), (actions) => {
         let { disk } = diskOfItsOwn();
         let cached: number[] = [];

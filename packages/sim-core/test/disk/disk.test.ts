@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { SLOW } from '../../../../testing/test-kit.ts';
 import type { Disk } from '../../src/index.ts';
@@ -61,8 +61,8 @@ const action = fc.oneof(
 );
 
 describe('a disk', () => {
-  it('behaves like a list of writes whose synced prefix is durable', SLOW, () => {
-    fc.assert(
+  it('behaves like a list of writes whose synced prefix is durable', SLOW, async () => {
+    await fc.assert(
       fc.property(fc.array(action, { maxLength: 60, size: 'max' }), (actions) => {
         let { disk } = diskOfItsOwn();
         const model = new DiskModel();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { IS_LONG_RUN } from '../../../../testing/test-kit.ts';
 import { EventQueue, LAST_TIE } from '../../src/events/event-queue.ts';
@@ -47,8 +47,8 @@ const step = fc.oneof(
 );
 
 describe('the event queue', () => {
-  it('pops by time, then tie, then sequence number, even after a save and load', () => {
-    fc.assert(
+  it('pops by time, then tie, then sequence number, even after a save and load', async () => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 200, size: 'max' }), (steps) => {
         let queue = new EventQueue();
         const reference = new SortedReference();

@@ -1,5 +1,5 @@
 /** After any combination of overlapping faults has ended, links, disks, clocks and nodes are healthy again. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Link } from '../../src/network/link.ts';
 import { FAULT_DEFINITIONS, type Fault, type LivenessDemand, type Scenario } from '../../src/index.ts';
@@ -77,8 +77,8 @@ function conditions(world: World): object {
 const healthy = conditions(worldOf(vulnerableRing([]), '1'));
 
 describe('any combination of overlapping faults', () => {
-  it('leaves all nodes, links, disks and clocks healthy afterward', () => {
-    fc.assert(
+  it('leaves all nodes, links, disks and clocks healthy afterward', async () => {
+    await fc.assert(
       fc.property(fc.array(anyFault, { maxLength: 8 }), fc.nat(99), (faults, seed) => {
         const world = worldOf(vulnerableRing(faults), String(seed));
         // A node that stopped because of a disk error restarts one second later.
@@ -90,7 +90,7 @@ describe('any combination of overlapping faults', () => {
     );
   });
 
-  it('stops affecting the core once a liveness phase starts', () => {
+  it('stops affecting the core once a liveness phase starts', async () => {
     const everybody = { members: [0, 1, 2, 3, 4], clients: [] };
     const demand: LivenessDemand = {
       property: 'test/heals',
@@ -98,7 +98,7 @@ describe('any combination of overlapping faults', () => {
       chooseCore: () => everybody,
       check: () => undefined,
     };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(anyFault, { maxLength: 8 }), fc.nat(99), fc.nat(LAST_END), (faults, seed, atMicros) => {
         const ring = vulnerableRing(faults);
         const scenario: Scenario = {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sized } from '../../../../testing/test-kit.ts';
 import type { Fault, NodeId, TraceLine } from '../../src/index.ts';
@@ -51,7 +51,7 @@ const groupsOf = (grouped: readonly number[]): number[][] => [1, 2, 3].map((grou
 const RUNS = { numRuns: 100, seed: 1 };
 
 describe('a partition', () => {
-  it('separates its groups but leaves ungrouped nodes connected', () => {
+  it('separates its groups but leaves ungrouped nodes connected', async () => {
     const property = fc.property(grouping, (grouped) => {
       const across = (a: NodeId, b: NodeId): boolean =>
         grouped[a] !== 0 && grouped[b] !== 0 && grouped[a] !== grouped[b];
@@ -59,19 +59,19 @@ describe('a partition', () => {
         pairsWhere(grouped.length, across),
       );
     });
-    fc.assert(property, RUNS);
+    await fc.assert(property, RUNS);
   });
 
-  it('puts unlisted nodes in the othersJoin group', () => {
+  it('puts unlisted nodes in the othersJoin group', async () => {
     const property = fc.property(grouping, fc.integer({ min: 0, max: 2 }), (grouped, othersJoin) => {
       const side = (node: NodeId): number => grouped[node] || othersJoin + 1;
       const fault = { kind: 'partition', groups: groupsOf(grouped), othersJoin };
       expect(cutBy(grouped.length, fault)).toEqual(pairsWhere(grouped.length, (a, b) => side(a) !== side(b)));
     });
-    fc.assert(property, RUNS);
+    await fc.assert(property, RUNS);
   });
 
-  it('cuts all links to isolated nodes, apart from the listed exceptions', () => {
+  it('cuts all links to isolated nodes, apart from the listed exceptions', async () => {
     const property = fc.property(someNodes, fc.nat(6), ([count, nodes], at) => {
       const exception = at % count;
       const isCut = (a: NodeId, b: NodeId): boolean => nodes.includes(a) || nodes.includes(b);
@@ -80,17 +80,17 @@ describe('a partition', () => {
         pairsWhere(count, (a, b) => isCut(a, b) && a !== exception && b !== exception),
       );
     });
-    fc.assert(property, RUNS);
+    await fc.assert(property, RUNS);
   });
 
-  it('only separates the given pairs if it is partial', () => {
+  it('only separates the given pairs if it is partial', async () => {
     const pairs = fc.array(fc.tuple(fc.nat(4), fc.nat(4)), { maxLength: 6 });
     const property = fc.property(pairs, (named) => {
       const isNamed = (a: NodeId, b: NodeId): boolean =>
         named.some((pair) => pair.includes(a) && pair.includes(b) && pair[0] !== pair[1]);
       expect(cutBy(5, { kind: 'partial-partition', pairs: named })).toEqual(pairsWhere(5, isNamed));
     });
-    fc.assert(property, RUNS);
+    await fc.assert(property, RUNS);
   });
 });
 
@@ -126,7 +126,7 @@ const anyPartition = fc.oneof(
 );
 
 describe('overlapping partitions', () => {
-  it('end independently', () => {
+  it('end independently', async () => {
     const span = fc.tuple(fc.nat(50), fc.integer({ min: 1, max: 50 }));
     const property = fc.property(fc.array(fc.tuple(anyPartition, span), { minLength: 1, maxLength: 5 }), (drawn) => {
       const faults = drawn.map(
@@ -140,14 +140,14 @@ describe('overlapping partitions', () => {
         expect(cutPairs(world)).toEqual(pairsWhere(5, (a, b) => expected.has(`${a}>${b}`)));
       }
     });
-    fc.assert(property, { numRuns: sized(8, 30), seed: 1 });
+    await fc.assert(property, { numRuns: sized(8, 30), seed: 1 });
   });
 });
 
 describe('a partition that heals in steps', () => {
   const piecemeal = { at: 1_000, until: 2_000, healSpreadMicros: 5_000 } as const;
 
-  it('reconnects pairs one by one over the healing period', () => {
+  it('reconnects pairs one by one over the healing period', async () => {
     const property = fc.property(anyPartition, fc.string(), (fault, seed) => {
       const world = worldWith(5, [{ ...fault, ...piecemeal } as Fault], seed);
       world.runUntil(1_999);
@@ -162,7 +162,7 @@ describe('a partition that heals in steps', () => {
       expect(before).toEqual([]);
       expect(world.faults.active).toEqual([]);
     });
-    fc.assert(property, { numRuns: 40, seed: 1 });
+    await fc.assert(property, { numRuns: 40, seed: 1 });
   });
 
   it('heals a large cluster in 16 steps', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { digest } from '../../src/index.ts';
 
@@ -37,8 +37,8 @@ describe('a digest', () => {
     expect(digest(value)).toBe(expected);
   });
 
-  it('is the same for equal data', () => {
-    fc.assert(
+  it('is the same for equal data', async () => {
+    await fc.assert(
       fc.property(plainData, (value) => {
         expect(digest(structuredClone(value))).toBe(digest(value));
       }),
@@ -81,9 +81,9 @@ describe('a digest', () => {
     );
   });
 
-  it('depends on every number, at any depth', () => {
+  it('depends on every number, at any depth', async () => {
     const leaf = fc.tuple(plainData, plainData, fc.integer(), fc.integer());
-    fc.assert(
+    await fc.assert(
       fc.property(leaf, ([one, other, a, b]) => {
         fc.pre(a !== b);
         const around = (value: number): unknown => ({ one, deep: [{ other, map: new Map([['x', [value]]]) }] });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { SLOW } from '../../../../testing/test-kit.ts';
 import { Fingerprint } from '../../src/fingerprint/fingerprint.ts';
@@ -35,8 +35,8 @@ describe('a fingerprint', () => {
     expect(strict.toString()).toBe('b458bed9f7fa1cf4');
   });
 
-  it('has 16 hexadecimal digits', () => {
-    fc.assert(
+  it('has 16 hexadecimal digits', async () => {
+    await fc.assert(
       fc.property(fc.array(event), (events) => {
         expect(fingerprintOf(events)).toMatch(/^[0-9a-f]{16}$/);
       }),
@@ -44,9 +44,9 @@ describe('a fingerprint', () => {
     );
   });
 
-  it('depends on the time, kind, node and type of each event', () => {
+  it('depends on the time, kind, node and type of each event', async () => {
     const changed = fc.tuple(fc.array(event), event, event, fc.integer({ min: 0, max: 3 }), fc.array(event));
-    fc.assert(
+    await fc.assert(
       fc.property(changed, ([before, one, other, part, after]) => {
         fc.pre(one[part] !== other[part]);
         const edited = one.with(part, other[part] as number) as unknown as Event;
@@ -56,8 +56,8 @@ describe('a fingerprint', () => {
     );
   });
 
-  it('depends on the number and order of the events', () => {
-    fc.assert(
+  it('depends on the number and order of the events', async () => {
+    await fc.assert(
       fc.property(fc.array(event), event, event, fc.array(event), (before, one, other, after) => {
         fc.pre(String(one) !== String(other));
         const fingerprints = [[one, other], [other, one], [one], [other], []].map((middle) =>

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Fault, LinkOptions, TraceLine, Typed } from '../../src/index.ts';
 import type { World } from '../../src/internal.ts';
@@ -161,14 +161,14 @@ describe('a link with a delay per kilobyte', () => {
 });
 
 describe('the size of a message', () => {
-  it('grows with its contents', () => {
+  it('grows with its contents', async () => {
     const json = fc.jsonValue();
     const property = fc.property(json, json, (a, b) => {
       expect(estimateBytes([a, b])).toBe(2 + estimateBytes(a) + estimateBytes(b));
       expect(estimateBytes({ ab: a })).toBe(4 + estimateBytes(a));
       expect(estimateBytes(new Map([['k', a]]))).toBe(2 + 3 + estimateBytes(a));
     });
-    fc.assert(property, { numRuns: 100, seed: 1 });
+    await fc.assert(property, { numRuns: 100, seed: 1 });
     expect([
       estimateBytes(7),
       estimateBytes('four'),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { SeededStreams, type Typed } from '../../src/index.ts';
 import { damagedCopy } from '../../src/network/damage.ts';
@@ -39,7 +39,7 @@ function leavesOf(value: unknown, path = ''): [string, unknown][] {
 const stream = (seed: number): ReturnType<SeededStreams['stream']> => new SeededStreams(String(seed)).stream('damage');
 
 describe('a corrupted copy', () => {
-  it('differs from the message in one leaf, but not in its type, and shares no objects with it', () => {
+  it('differs from the message in one leaf, but not in its type, and shares no objects with it', async () => {
     const property = fc.property(anyMessage, fc.nat(), (message, seed) => {
       const before = structuredClone(message);
       const copy = damagedCopy(message, stream(seed)) as Typed;
@@ -53,7 +53,7 @@ describe('a corrupted copy', () => {
       const [, original] = was.find(([path]) => path === changed[0]?.[0]) as [string, unknown];
       expect(typeof changed[0]?.[1]).toBe(typeof original);
     });
-    fc.assert(property, { numRuns: 500, seed: 1 });
+    await fc.assert(property, { numRuns: 500, seed: 1 });
   });
 
   it('may differ in any leaf', () => {

@@ -1,9 +1,9 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { IncrementalCopier } from '../../src/plain-data/incremental-copier.ts';
 import { copyData } from '../../src/plain-data/plain-data.ts';
 
-it('produces the same copies as copyData, regardless of what it copied before', () => {
+it('produces the same copies as copyData, regardless of what it copied before', async () => {
   // Few keys and values, so that consecutive values have parts in common.
   const data = fc.anything({
     key: fc.constantFrom('a', 'b', '0', '__proto__'),
@@ -19,7 +19,7 @@ it('produces the same copies as copyData, regardless of what it copied before', 
     expect(copies).toStrictEqual(copyData(values));
     expect(JSON.stringify(copies)).toBe(JSON.stringify(values));
   });
-  fc.assert(copiesAlike, { seed: 1, numRuns: 500 });
+  await fc.assert(copiesAlike, { seed: 1, numRuns: 500 });
 });
 
 it('shares the unchanged parts with the previous copy, and nothing with the original', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sized } from '../../../../testing/test-kit.ts';
 import { SeededStreams, type DelayShape } from '../../src/index.ts';
@@ -49,13 +49,13 @@ describe('the quantile tables', () => {
   it.each([
     ['exponential', exponentialQuantile],
     ['Pareto', paretoQuantile],
-  ])('are monotonic for the %s distribution', (_, quantileOf) => {
+  ])('are monotonic for the %s distribution', async (_, quantileOf) => {
     const ordered = (a: number, b: number): void => {
       const [low, high] = a >>> 0 <= b >>> 0 ? [a, b] : [b, a];
       expect(quantileOf(low)).toBeLessThanOrEqual(quantileOf(high));
     };
-    fc.assert(fc.property(anyBits, anyBits, ordered), { numRuns: sized(1_000, 5_000), seed: 1 });
-    fc.assert(
+    await fc.assert(fc.property(anyBits, anyBits, ordered), { numRuns: sized(1_000, 5_000), seed: 1 });
+    await fc.assert(
       fc.property(anyBits, (bits) => ordered(bits, bits + 1)),
       { numRuns: sized(1_000, 5_000), seed: 2 },
     );
@@ -122,11 +122,11 @@ describe('a delay distribution', () => {
     }
   });
 
-  it('stays within its bounds for any random bits', () => {
+  it('stays within its bounds for any random bits', async () => {
     const micros = fc.nat(10_000_000);
     const span = fc.tuple(micros, micros).map(([min, more]) => ({ min, max: min + more }));
     const arbitrary = fc.tuple(span, span, micros, fc.nat(1_000_000), anyBits);
-    fc.assert(
+    await fc.assert(
       fc.property(arbitrary, ([one, other, meanMicros, slowPpm, bits]) => {
         const { min: minMicros, max: maxMicros } = one;
         const within = (shape: DelayShape, low: number, high: number): void => {

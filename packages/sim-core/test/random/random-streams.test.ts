@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { describe, expect, it } from 'vitest';
 import { SLOW } from '../../../../testing/test-kit.ts';
@@ -22,9 +22,9 @@ describe('named random streams', () => {
     expect(firstDraws(seed, name)).toEqual(expected);
   });
 
-  it('do not depend on other streams', () => {
+  it('do not depend on other streams', async () => {
     const name = fc.constantFrom('link/n1>n2', 'link/n2>n1', 'node/n1', 'disk/n1', 'faults');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string(), fc.array(fc.record({ name, draws: fc.nat(20) })), (seed, visits) => {
         const streams = new SeededStreams(seed);
         const drawn = new Map<string, number[]>();
@@ -91,10 +91,10 @@ const CHI_SQUARE_15_LIMIT = 44.3;
 describe('a random stream', () => {
   const stream = (): ReturnType<SeededStreams['stream']> => new SeededStreams('stream').stream('test');
 
-  it('draws integers within inclusive bounds', () => {
+  it('draws integers within inclusive bounds', async () => {
     const range = fc.tuple(fc.integer(), fc.nat(0xffff_ffff)).map(([low, span]) => [low, low + span] as const);
     const source = stream();
-    fc.assert(
+    await fc.assert(
       fc.property(range, ([low, high]) => {
         const drawn = source.int(low, high);
         expect(Number.isInteger(drawn) && drawn >= low && drawn <= high).toBe(true);
@@ -172,9 +172,9 @@ describe('a random stream', () => {
   });
 });
 
-it('draws the same integers as pure-rand, even for ranges with many rejected samples', () => {
+it('draws the same integers as pure-rand, even for ranges with many rejected samples', async () => {
   const count = fc.oneof(fc.integer({ min: 1, max: 9 }), fc.integer({ min: 2 ** 29, max: 2 ** 30 + 2 }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string(), fc.integer(), count, (seed, low, size) => {
       const own = new SeededStreams(seed).stream('s');
       const reference = new SeededStreams(seed).stream('s');

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { findCycle } from '../../src/starvation/cycle.ts';
 
@@ -16,9 +16,9 @@ describe('the repeated pattern at the end of a sequence', () => {
     expect(findCycle(steps.split(''))).toEqual(cycle);
   });
 
-  it('is the shortest possible, and repeats as many times as reported', () => {
+  it('is the shortest possible, and repeats as many times as reported', async () => {
     const letters = fc.array(fc.constantFrom('a', 'b', 'c'), { minLength: 1, maxLength: 6 });
-    fc.assert(
+    await fc.assert(
       fc.property(letters, letters, fc.integer({ min: 3, max: 6 }), (lead, round, times) => {
         const steps = [...lead, ...Array.from({ length: times }, () => round).flat()];
         const cycle = findCycle(steps);

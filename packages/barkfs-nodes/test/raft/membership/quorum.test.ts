@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ChangeStep } from '../../../src/raft/membership/change.ts';
 import { changeSimply, enterJoint, leaveJoint, votersThatDiffer } from '../../../src/raft/membership/change.ts';
@@ -22,8 +22,8 @@ const step: fc.Arbitrary<ChangeStep> = fc.record({
 });
 
 describe('majorities (§5.3)', () => {
-  it('agree on the median match index', () => {
-    fc.assert(
+  it('agree on the median match index', async () => {
+    await fc.assert(
       fc.property(voters, indices, (nodes, matchIndex) => {
         const sorted = nodes.map((node) => matchIndex[node]!).sort((a, b) => b - a);
         expect(majorityIndex(nodes, matchIndex)).toBe(sorted[quorumSize(nodes.length) - 1]);
@@ -31,8 +31,8 @@ describe('majorities (§5.3)', () => {
     );
   });
 
-  it('agree on the lower of the two indexes in a joint configuration (dissertation 4.3)', () => {
-    fc.assert(
+  it('agree on the lower of the two indexes in a joint configuration (dissertation 4.3)', async () => {
+    await fc.assert(
       fc.property(voters, voters, indices, (incoming, outgoing, matchIndex) => {
         const joint: Configuration = { ...votersOnly(incoming), outgoing };
         const slower = Math.min(majorityIndex(incoming, matchIndex), majorityIndex(outgoing, matchIndex));
@@ -41,8 +41,8 @@ describe('majorities (§5.3)', () => {
     );
   });
 
-  it('win an election', () => {
-    fc.assert(
+  it('win an election', async () => {
+    await fc.assert(
       fc.property(voters, votes, (nodes, ballots) => {
         const isWon = nodes.filter((node) => ballots[node]).length > nodes.length / 2;
         expect(hasMajority(nodes, ballots)).toBe(isWon);
@@ -60,8 +60,8 @@ describe('majorities (§5.3)', () => {
 });
 
 describe('configuration changes', () => {
-  it('change at most one voter without a joint configuration (dissertation 4.1)', () => {
-    fc.assert(
+  it('change at most one voter without a joint configuration (dissertation 4.1)', async () => {
+    await fc.assert(
       fc.property(voters, fc.array(step, { maxLength: 4 }), (nodes, steps) => {
         const before = votersOnly(nodes);
         const { configuration } = changeSimply(before, steps);
@@ -78,8 +78,8 @@ describe('configuration changes', () => {
     expect(changeSimply(votersOnly([0]), [{ kind: 'remove', node: 0 }]).refusal).toBe('removed all voters');
   });
 
-  it('have the same result with and without a joint configuration (etcd: TestConfChangeQuick)', () => {
-    fc.assert(
+  it('have the same result with and without a joint configuration (etcd: TestConfChangeQuick)', async () => {
+    await fc.assert(
       fc.property(voters, fc.array(step, { maxLength: 6 }), (nodes, steps) => {
         let simple: Configuration = votersOnly(nodes);
         let refused = false;

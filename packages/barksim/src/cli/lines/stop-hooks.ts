@@ -60,7 +60,7 @@ function readBuiltInMap(file: string): string | undefined {
   if (!fs.existsSync(`${file}.map`)) return undefined;
   const map = fs.readFileSync(`${file}.map`, 'utf8');
   const { sources } = JSON.parse(map) as SourceMapPayload;
-  return sources.some((source) => BUILT_IN_SOURCE.test(source)) ? map : undefined;
+  return sources.some((source) => BUILT_IN_SOURCE.test(source ?? '')) ? map : undefined;
 }
 
 function addBuiltInStops(file: string, code: string, options: Omit<StopOptions, 'locate'>): string {

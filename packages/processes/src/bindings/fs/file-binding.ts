@@ -101,7 +101,7 @@ export function finishReadFile(
 ): void {
   const result =
     typeof file === 'number'
-      ? runInThreadPool(guest, () => fs.readFileSync(file, encoding))
+      ? runInThreadPool(guest, () => fs.readFileSync(file, { encoding }))
       : fs.promises.readFile(file, { encoding, flag, signal });
   // Use `nextTick` so that an exception in the callback doesn't become a promise rejection.
   result.then(

@@ -17,7 +17,7 @@ type AnyFunction = (...args: any[]) => any;
 
 const realGetRandomValues = webcrypto.getRandomValues.bind(webcrypto);
 
-function getRandomValues(target: Uint8Array): Uint8Array {
+function getRandomValues(target: Uint8Array<ArrayBuffer>): Uint8Array {
   return fillWithRandomBytes(realGetRandomValues(target));
 }
 

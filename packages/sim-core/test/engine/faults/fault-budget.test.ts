@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { IS_LONG_RUN } from '../../../../../testing/test-kit.ts';
 import { damagedBy } from '../../../src/engine/faults/fault-budget.ts';
@@ -57,8 +57,8 @@ const damagedIn = (report: RunReport): number[] => [
 ];
 
 describe('a budget', () => {
-  it('holds for any faults in any order, including faults on roles', () => {
-    fc.assert(
+  it('holds for any faults in any order, including faults on roles', async () => {
+    await fc.assert(
       fc.property(fc.array(anyFault, { maxLength: 12 }), (faults) => {
         const report = run(faults);
         const damaged = damagedIn(report);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Fault, Host, TimerId } from '../../../src/index.ts';
 import type { World } from '../../../src/internal.ts';
@@ -167,9 +167,9 @@ describe('timers on a drifting clock', () => {
     expect(firesAfter(-100)).toBe(1_000_101);
   });
 
-  it('never fire before their delay has passed on this clock', () => {
+  it('never fire before their delay has passed on this clock', async () => {
     const arbitrary = fc.tuple(fc.integer({ min: -500_000, max: 500_000 }), fc.nat(10_000_000), fc.nat(10_000_000));
-    fc.assert(
+    await fc.assert(
       fc.property(arbitrary, ([driftPpm, startMicros, delay]) => {
         const world = worldOf({ programs: [inbox()], nodes: [{ clock: { driftPpm } }] });
         const host = hostOf(world, 0);
@@ -235,14 +235,14 @@ describe('when the clock rate changes, pending timers', () => {
     expect(firesAfter({ kind: 'clock-jitter', amplitudeMicros: 900, at: 0, nodes: [0] })).toBe(1_000_000);
   });
 
-  it('fire exactly when their delay has passed, for any sequence of clock faults', () => {
+  it('fire exactly when their delay has passed, for any sequence of clock faults', async () => {
     const drift = fc.record({
       kind: fc.constant('clock-drift' as const),
       at: fc.nat(1_500_000),
       lasts: fc.nat(900_000),
       driftPpm: fc.integer({ min: -400_000, max: 400_000 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(drift, { maxLength: 12 }), fc.nat(2_000_000), (drifts, delay) => {
         const faults = drifts.map(({ kind, at, lasts, driftPpm }) => ({
           kind,
@@ -265,14 +265,14 @@ describe('when the clock rate changes, pending timers', () => {
 });
 
 describe('many timers', () => {
-  it('match a reference model of set, reset and cancel, with unique ids', () => {
+  it('match a reference model of set, reset and cancel, with unique ids', async () => {
     const action = fc.oneof(
       fc.record({ kind: fc.constant('set' as const), delay: fc.nat(50) }),
       fc.record({ kind: fc.constant('reset' as const), which: fc.nat(30), delay: fc.nat(50) }),
       fc.record({ kind: fc.constant('cancel' as const), which: fc.nat(30) }),
       fc.record({ kind: fc.constant('wait' as const), micros: fc.nat(40) }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(action, { maxLength: 60, size: 'max' }), (actions) => {
         const { world, host, firedAt } = oneNode();
         const ids: TimerId[] = [];
