@@ -1,19 +1,19 @@
 // @ts-check
 /**
- * `npm run compare-nodes`: checks that seeds give the same fingerprints on every supported Node.js version. It also
- * runs the version-dependent tests, which check that every Node.js API is classified and that nothing escapes the
- * simulation.
+ * `npm run compare-nodes`: checks that seeds give the same fingerprints on the oldest supported Node.js release as on
+ * the running one. It also runs the version-dependent tests there, which check that every Node.js API is classified and
+ * that nothing escapes the simulation.
  *
- * Missing versions are downloaded from npm into node_modules/.cache. To use your own, set a variable such as
- * BARKSIM_NODE_22=/path/to/node. Exits with 1 if versions differ or a test fails, and with 3 if a version is
- * unavailable.
+ * The oldest release is downloaded from npm into node_modules/.cache. Exits with 1 if the releases differ or a test
+ * fails, and with 3 if the download fails.
  */
 import path from 'node:path';
+import { OLDEST_NODE } from './bootstrap/node-version.mjs';
 import { WORKSPACE_ROOT } from './bootstrap/workspace.mjs';
 import { compareLines } from './node-versions/compare-lines.mjs';
 import { nodeBinary, runBounded } from './node-versions/node-binary.mjs';
 
-const MAJORS = [20, 22, 24, 26];
+const RELEASES = new Set([OLDEST_NODE, process.versions.node]);
 const RUN_TIMEOUT_MILLIS = 300_000;
 const MAX_SHOWN = 5;
 
@@ -71,8 +71,8 @@ const failing = [];
 const printed = [];
 /** @type {string[]} */
 const problems = [];
-for (const major of MAJORS) {
-  const { file, problem: missing } = await nodeBinary(WORKSPACE_ROOT, major);
+for (const release of RELEASES) {
+  const { file, problem: missing } = await nodeBinary(WORKSPACE_ROOT, release);
   if (missing !== undefined) {
     problems.push(missing);
     continue;

@@ -9,7 +9,6 @@ import path from 'node:path';
 import { scratchFile, WORKSPACE_ROOT as root } from './bootstrap/workspace.mjs';
 import { runTree } from './nightly/process-tree.mjs';
 import { formatTime } from './nightly/schedule.mjs';
-import { nodeBinary } from './node-versions/node-binary.mjs';
 import { changesOnlyBuiltIns } from './rewrite/affected.mjs';
 import { Progress } from './rewrite/progress.mjs';
 import { runSteps } from './rewrite/schedule.mjs';
@@ -17,8 +16,6 @@ import { STEPS } from './rewrite/steps.mjs';
 
 /** @import { Step } from './rewrite/steps.mjs' */
 
-/** `.ci/run` checks the stored runs on this version. */
-const NODE_MAJOR = 24;
 const STATUS_INTERVAL_MILLIS = 30_000;
 const USAGE = `Usage: npm run rewrite -- [STEP ...]
 
@@ -30,13 +27,10 @@ function exit(status, message) {
   process.exit(status);
 }
 
-async function createEnvironment() {
+function createEnvironment() {
   if (process.platform !== 'linux') exit(3, 'A rewrite needs Linux, because some stored runs use real servers.');
-  const { file, problem } = await nodeBinary(root, NODE_MAJOR);
-  if (problem !== undefined) exit(3, problem);
   return {
     ...process.env,
-    PATH: [path.dirname(file), process.env['PATH']].join(path.delimiter),
     NODE_ENV: 'test',
     BARKSIM_IS_BUILT: '1',
     BARKSIM_LONG_TESTS: '1',
@@ -88,7 +82,7 @@ function affectedSteps() {
 
 /** @param {readonly string[]} chosen the steps that the user has named, if any */
 async function rewrite(chosen) {
-  const env = await createEnvironment();
+  const env = createEnvironment();
   const interruption = new AbortController();
   const { signal } = interruption;
   for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(name, () => interruption.abort());

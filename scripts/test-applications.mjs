@@ -8,14 +8,10 @@ import { parseArgs } from 'node:util';
 import { installBarksim, installPackages, prepareSharedFolder, WORK } from './applications/folders.mjs';
 import { CASES } from './applications/page.mjs';
 import { runCase } from './applications/run-case.mjs';
-import { runChild } from './bootstrap/child.mjs';
-import { WORKSPACE_ROOT } from './bootstrap/workspace.mjs';
-import { nodeBinary } from './node-versions/node-binary.mjs';
 import { packPackages } from './packages/pack-packages.mjs';
 
 /** @import { Result } from './applications/run-case.mjs' */
 
-const NODE_MAJOR = 24;
 const USAGE = 'Usage: npm run test:applications -- [CASE ...] [--seeds N|A..B] [--tarball FILE] [--install]';
 
 function readArguments() {
@@ -38,13 +34,6 @@ function readArguments() {
   return { ...values, cases, seeds };
 }
 
-/** Reruns this script on the given Node.js binary, and puts that first on the PATH for child processes. */
-async function restartOn(/** @type {string} */ node) {
-  const env = { ...process.env, PATH: [path.dirname(node), process.env['PATH']].join(path.delimiter) };
-  const { status } = await runChild(node, process.argv.slice(1), { cwd: process.cwd(), env, output: 'inherit' });
-  return status;
-}
-
 /** @param {Result} result */
 function formatResult({ problems, figures }) {
   const cost =
@@ -58,9 +47,6 @@ function formatResult({ problems, figures }) {
 
 /** @param {ReturnType<typeof readArguments>} options */
 async function testApplications({ cases, seeds, tarball, install }) {
-  const node = await nodeBinary(WORKSPACE_ROOT, NODE_MAJOR);
-  if (node.file === undefined) throw new Error(node.problem);
-  if (node.file !== process.execPath) return restartOn(node.file);
   await installPackages();
   await prepareSharedFolder();
   const [packed = ''] = tarball === undefined ? await packPackages(['barksim'], WORK) : [tarball];

@@ -1,8 +1,7 @@
 // @ts-check
 /**
  * `npm run try-as-user`: installs barksim from a fresh tarball and takes a new user's first steps, both in an empty
- * folder and in a jest project. `-- --nodes 20,24` does this on other Node.js versions. `-- --tarballs FOLDER` uses
- * what `npm run check-packages -- --out FOLDER` has packed.
+ * folder and in a jest project. `-- --tarballs FOLDER` uses what `npm run check-packages -- --out FOLDER` has packed.
  *
  * `-- --tools all` tries all combinations of tools instead, and prints their versions (docs/reference/config.md).
  * `-- --tools 2,5` tries only these rows.
@@ -11,8 +10,6 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import { WORKSPACE_ROOT } from './bootstrap/workspace.mjs';
-import { nodeBinary } from './node-versions/node-binary.mjs';
 import { packPackages, PUBLISHED, tarballsIn } from './packages/pack-packages.mjs';
 import { raftSwarmFiles } from './user-projects/raft-swarm.mjs';
 import {
@@ -165,7 +162,6 @@ async function tryTools(folder, tools, barksim) {
   const installed = (name) => JSON.parse(folder.read(`node_modules/${name}/package.json`)).version;
   const name = runner.replace(/@.*/, '');
   const cells = [
-    (await folder.run('node --version')).trim().slice(1),
     `${manager} ${(await folder.run(`${manager} --version`)).trim()}`,
     runner === 'node:test' ? runner : `${name} ${installed(name)}`,
     modules,
@@ -216,18 +212,12 @@ function matches(output, pattern) {
  * Runs steps in a new folder. If they fail, prints why, and sets the exit status.
  *
  * @template Result
- * @param {number} major version of Node.js
  * @param {string} title
  * @param {(folder: UserFolder) => Promise<Result>} steps
  * @returns {Promise<Result | undefined>}
  */
-async function attempt(major, title, steps) {
-  const { file, problem } = await nodeBinary(WORKSPACE_ROOT, major);
-  if (problem !== undefined) throw new Error(problem);
-  const folder = new UserFolder(`Node.js ${major}, ${title}`, [
-    path.dirname(file),
-    path.join(downloads, 'node_modules/.bin'),
-  ]);
+async function attempt(title, steps) {
+  const folder = new UserFolder(title, [path.dirname(process.execPath), path.join(downloads, 'node_modules/.bin')]);
   try {
     return await steps(folder);
   } catch (error) {
@@ -244,10 +234,10 @@ async function attempt(major, title, steps) {
  * @param {string} barksim tarball
  */
 async function rowOf(tools, barksim) {
-  const { node, manager, runner, modules, language } = tools;
+  const { manager, runner, modules, language } = tools;
   const title = [manager, runner, modules, language].join(', ');
-  const row = await attempt(node, title, (folder) => tryTools(folder, tools, barksim));
-  return row ?? `FAILED: Node.js ${node}, ${title}`;
+  const row = await attempt(title, (folder) => tryTools(folder, tools, barksim));
+  return row ?? `FAILED: ${title}`;
 }
 
 /** @param {string} rows `all`, or comma-separated row numbers, starting at 1 */
@@ -261,13 +251,8 @@ function chooseTools(rows) {
 }
 
 try {
-  const {
-    nodes,
-    tools,
-    tarballs: packed,
-  } = parseArgs({
+  const { tools, tarballs: packed } = parseArgs({
     options: {
-      nodes: { type: 'string', default: process.versions.node.split('.')[0] },
       tools: { type: 'string' },
       tarballs: { type: 'string' },
     },
@@ -275,16 +260,12 @@ try {
   const chosen = tools === undefined ? undefined : chooseTools(tools);
   const tarballs = packed === undefined ? await packPackages(PUBLISHED, downloads) : tarballsIn(packed, PUBLISHED);
   if (chosen === undefined) {
-    for (const node of nodes.split(',').map(Number)) {
-      // Download it up front, or both projects would try at once.
-      await nodeBinary(WORKSPACE_ROOT, node);
-      await Promise.all([
-        attempt(node, 'an empty folder', (folder) => tryEmptyFolder(folder, tarballs)),
-        rowOf({ ...COMBINATIONS[0], node }, tarballs[0]),
-      ]);
-    }
+    await Promise.all([
+      attempt('an empty folder', (folder) => tryEmptyFolder(folder, tarballs)),
+      rowOf(COMBINATIONS[0], tarballs[0]),
+    ]);
   } else {
-    const rows = ['| Node.js | package manager | test runner | modules | language |', '|---|---|---|---|---|'];
+    const rows = ['| package manager | test runner | modules | language |', '|---|---|---|---|'];
     for (const each of chosen) rows.push(await rowOf(each, tarballs[0]));
     console.log(`\n${rows.join('\n')}`);
   }

@@ -11,10 +11,10 @@ permissions:
 
 jobs:
   nightly:
-    name: ${{ matrix.job }} on Node.js ${{ matrix.node }}
+    name: ${{ matrix.job }}
     runs-on: ubuntu-latest
     # The emulated machine takes its kernel and packages from this Debian release.
-    container: ${{ matrix.job == 'arm64' && 'node:24-bookworm' || '' }}
+    container: ${{ matrix.job == 'arm64' && 'node:26-bookworm' || '' }}
     timeout-minutes: 190
     strategy:
       fail-fast: false
@@ -38,18 +38,11 @@ jobs:
           - speed
           - tests-of-node
           - arm64
-        node: [24]
-        include:
-          - { job: long-tests, node: 20 }
-          - { job: long-tests, node: 22 }
-          - { job: long-tests, node: 26 }
-          - { job: tests-of-node, node: 20 }
-          - { job: tests-of-node, node: 22 }
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
       # MongoDB and code-server come from conda-forge.
       - uses: mamba-org/setup-micromamba@v2
       - run: npm run -s nightly -- --minutes 180 ${{ matrix.job }}
@@ -57,6 +50,6 @@ jobs:
       - uses: actions/upload-artifact@v7
         if: ${{ !cancelled() }}
         with:
-          name: ${{ matrix.job }}-${{ matrix.node }}
+          name: ${{ matrix.job }}
           path: .barksim/nightly
           include-hidden-files: true

@@ -21,7 +21,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - name: Check the version
         if: inputs.publish != ''
         run: |
@@ -30,7 +30,6 @@ jobs:
         env:
           VERSION: ${{ inputs.publish }}
       - run: .ci/run
-      - run: npm run -s try-as-user -- --nodes 22,24
       # Packing builds the supervisor for every architecture that has a compiler installed.
       - run: npm run install-test-tools -- --arm64
       - run: npm run -s check-packages -- --out tarballs
@@ -51,7 +50,7 @@ jobs:
     steps:
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
           registry-url: https://registry.npmjs.org
       - uses: actions/download-artifact@v7
         with:

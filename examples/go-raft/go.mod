@@ -1,10 +1,10 @@
 module go-raft
 
-go 1.24.0
+go 1.27
 
 require (
 	github.com/hashicorp/raft v1.7.3 // packages/benchmarks/published-bugs needs this version
-	github.com/hashicorp/raft-boltdb/v2 v2.3.0
+	github.com/hashicorp/raft-boltdb/v2 v2.3.1
 )
 
 require (
@@ -18,6 +18,6 @@ require (
 	github.com/hashicorp/golang-lru v0.5.0 // indirect
 	github.com/mattn/go-colorable v0.1.12 // indirect
 	github.com/mattn/go-isatty v0.0.14 // indirect
-	go.etcd.io/bbolt v1.3.5 // indirect
-	golang.org/x/sys v0.13.0 // indirect
+	go.etcd.io/bbolt v1.5.1 // indirect
+	golang.org/x/sys v0.45.0 // indirect
 )

@@ -1,6 +1,6 @@
 services:
   api:
-    image: node:24
+    image: node:26
     working_dir: /app
     volumes: ['.:/app']
     command: npm start --workspace api

@@ -22,7 +22,7 @@ generated from [our test cases](../../applications/README.md). \`npm run test:ap
 case and prints how long a seed takes on your machine. \`npm run nightly\` runs them with new seeds.
 
 Each case is an unmodified service, plus a client that calls it about once a second for 10 virtual seconds. It runs on
-Node.js 24 against the barksim tarball, and passes if all of these hold:
+Node.js 26 against the barksim tarball, and passes if all of these hold:
 
 - The client gets the correct response, both from real processes and in a simulation without faults.
 - Running a seed twice gives the same fingerprint. This is checked for up to four seeds, in one thread.

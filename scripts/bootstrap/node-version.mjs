@@ -2,20 +2,17 @@
 /** Checks the Node.js version, because `npm run` ignores "engines" in package.json. */
 
 /** A test keeps this in sync with "engines". */
-export const SUPPORTED_NODE = '^20.19.0 || ^22.12.0 || >=24.0.0';
+export const OLDEST_NODE = '26.0.0';
 
-/** @param {string} version for example `20.19.1` */
+/** @param {string} version for example `26.15.1` */
 export function isSupportedNode(version) {
-  const [major = 0, minor = 0] = version.split('.').map(Number);
-  if (major === 20) return minor >= 19;
-  if (major === 22) return minor >= 12;
-  return major >= 24;
+  return version.localeCompare(OLDEST_NODE, 'en', { numeric: true }) >= 0;
 }
 
 /** @param {string} version */
 export function unsupportedNodeMessage(version) {
   return (
-    `barksim doesn't support Node.js ${version}. It needs ${SUPPORTED_NODE}.\n` +
-    'Install one of those from https://nodejs.org, then try again.'
+    `barksim doesn't support Node.js ${version}. It needs ${OLDEST_NODE} or later.\n` +
+    'Install that from https://nodejs.org, then try again.'
   );
 }

@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * Finds another Node.js version through an environment variable, in the cache, or on npm, which has a binary package
- * for each platform. Every step has a timeout.
+ * Finds another Node.js version in the cache or on npm, which has a binary package for each platform.
+ * Every step has a timeout.
  */
 import { execFile } from 'node:child_process';
 import fs from 'node:fs';
@@ -39,29 +39,21 @@ export function runBounded(command, args, options) {
 
 /**
  * @param {string} root the workspace
- * @param {number} major
+ * @param {string} version for example `26.0.0`
  * @returns {Promise<{ file: string, problem: undefined } | { file: undefined, problem: string }>}
  */
-export async function nodeBinary(root, major) {
-  if (Number(process.versions.node.split('.')[0]) === major) return { file: process.execPath, problem: undefined };
-  const variable = `BARKSIM_NODE_${major}`;
-  const given = process.env[variable];
-  if (given !== undefined && given !== '') {
-    const problem = await problemOf(given, major);
-    return problem === undefined
-      ? { file: given, problem }
-      : { file: undefined, problem: `invalid ${variable} ${given}: ${problem}` };
-  }
-  const folder = path.join(root, 'node_modules', '.cache', 'barksim-nodes', String(major));
+export async function nodeBinary(root, version) {
+  if (process.versions.node === version) return { file: process.execPath, problem: undefined };
+  const folder = path.join(root, 'node_modules', '.cache', 'barksim-nodes', version);
   const name = packageName(process.platform, process.arch);
   const file = path.join(folder, 'node_modules', name, 'bin', process.platform === 'win32' ? 'node.exe' : 'node');
-  if ((await problemOf(file, major)) === undefined) return { file, problem: undefined };
-  const fetching = await fetchInto(folder, `${name}@${major}`);
-  const problem = fetching ?? (await problemOf(file, major));
+  if ((await problemOf(file, version)) === undefined) return { file, problem: undefined };
+  const fetching = await fetchInto(folder, `${name}@${version}`);
+  const problem = fetching ?? (await problemOf(file, version));
   if (problem === undefined) return { file, problem };
   return {
     file: undefined,
-    problem: `cannot download ${name}@${major}: ${problem}. Set ${variable} to the path of Node.js ${major}`,
+    problem: `cannot download ${name}@${version}: ${problem}`,
   };
 }
 
@@ -103,12 +95,12 @@ async function fetchInto(folder, wanted) {
 
 /**
  * @param {string} file
- * @param {number} major
- * @returns {Promise<string | undefined>} undefined if the file is Node.js of this major version
+ * @param {string} version
+ * @returns {Promise<string | undefined>} undefined if the file is this version of Node.js
  */
-async function problemOf(file, major) {
+async function problemOf(file, version) {
   if (!fs.existsSync(file)) return 'no such file';
   const { output, problem } = await runBounded(file, ['--version'], { timeout: VERSION_TIMEOUT_MILLIS });
   if (problem !== undefined) return problem;
-  return output.startsWith(`v${major}.`) ? undefined : `it is Node.js ${output.trim()}`;
+  return output.trim() === `v${version}` ? undefined : `it is Node.js ${output.trim()}`;
 }

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { SLOW } from '../../testing/test-kit.ts';
 import { isUpToDate, update } from '../bootstrap/stamp.mjs';
-import { isSupportedNode, SUPPORTED_NODE, unsupportedNodeMessage } from '../bootstrap/node-version.mjs';
+import { isSupportedNode, OLDEST_NODE, unsupportedNodeMessage } from '../bootstrap/node-version.mjs';
 import { removeTestResults, formatTestSummary, readTestResults } from '../bootstrap/test-summary.mjs';
 import { packageFolders, WORKSPACE_ROOT } from '../bootstrap/workspace.mjs';
 
@@ -41,23 +41,21 @@ function readManifest(file) {
 }
 
 describe('versions', () => {
-  it.each(['20.19.0', '20.20.2', '22.12.0', '22.20.1', '24.0.0', '26.3.0'])('Node.js %s is supported', (version) => {
+  it.each([OLDEST_NODE, '26.15.1', '27.0.0'])('Node.js %s is supported', (version) => {
     expect(isSupportedNode(version)).toBe(true);
   });
 
-  it.each(['18.20.0', '20.18.3', '21.7.0', '22.11.0', '23.11.0'])(
+  it.each(['8.17.0', '24.12.0', '25.9.0'])(
     'Node.js %s is not supported, and the message names the supported versions',
     (version) => {
       expect(isSupportedNode(version)).toBe(false);
-      expect(unsupportedNodeMessage(version)).toMatch(
-        new RegExp(`${version.replaceAll('.', '\\.')}.*20\\.19.*22\\.12.*24`),
-      );
+      expect(unsupportedNodeMessage(version)).toContain(`${version}. It needs ${OLDEST_NODE} or later`);
     },
   );
 
   it('are the same in the scripts and in package.json', () => {
     const manifest = readManifest('package.json');
-    expect(manifest.engines.node).toBe(SUPPORTED_NODE);
+    expect(manifest.engines.node).toBe(`>=${OLDEST_NODE}`);
   });
 });
 

@@ -25,21 +25,10 @@ describe('compareLines', () => {
 
 describe('nodeBinary', () => {
   it('returns the running program if it has the wanted version', async () => {
-    expect(await nodeBinary('/absent', Number(process.versions.node.split('.')[0]))).toEqual({
+    expect(await nodeBinary('/absent', process.versions.node)).toEqual({
       file: process.execPath,
       problem: undefined,
     });
-  });
-
-  it('refuses an environment variable that names another version or no file', async () => {
-    process.env['BARKSIM_NODE_18'] = process.execPath;
-    expect(await nodeBinary('/absent', 18)).toEqual({
-      file: undefined,
-      problem: `invalid BARKSIM_NODE_18 ${process.execPath}: it is Node.js ${process.version}`,
-    });
-    process.env['BARKSIM_NODE_18'] = '/absent/node';
-    expect((await nodeBinary('/absent', 18)).problem).toBe('invalid BARKSIM_NODE_18 /absent/node: no such file');
-    delete process.env['BARKSIM_NODE_18'];
   });
 
   it('uses a package for each platform', () => {

@@ -3,7 +3,6 @@
 
 /**
  * @typedef {object} Tools
- * @property {number} node major version
  * @property {'npm' | 'pnpm'} manager
  * @property {'vitest@3' | 'vitest@4' | 'vitest@5' | 'jest@30' | 'mocha@12' | 'node:test'} runner
  * @property {'ESM' | 'CommonJS'} modules
@@ -12,19 +11,19 @@
 
 /** @type {readonly Tools[]} */
 export const COMBINATIONS = /** @type {const} */ ([
-  [20, 'npm', 'jest@30', 'CommonJS', 'JavaScript'],
-  [22, 'pnpm', 'jest@30', 'ESM', 'JavaScript'],
-  [24, 'npm', 'jest@30', 'CommonJS', 'TypeScript'],
-  [26, 'npm', 'jest@30', 'ESM', 'TypeScript'],
-  [20, 'npm', 'vitest@3', 'ESM', 'JavaScript'],
-  [22, 'pnpm', 'vitest@4', 'CommonJS', 'TypeScript'],
-  [24, 'npm', 'vitest@5', 'ESM', 'TypeScript'],
-  [26, 'pnpm', 'vitest@5', 'CommonJS', 'JavaScript'],
-  [20, 'pnpm', 'node:test', 'ESM', 'JavaScript'],
-  [26, 'npm', 'node:test', 'CommonJS', 'JavaScript'],
-  [24, 'pnpm', 'node:test', 'ESM', 'TypeScript'],
-  [22, 'npm', 'mocha@12', 'CommonJS', 'JavaScript'],
-]).map(([node, manager, runner, modules, language]) => ({ node, manager, runner, modules, language }));
+  ['npm', 'jest@30', 'CommonJS', 'JavaScript'],
+  ['pnpm', 'jest@30', 'ESM', 'JavaScript'],
+  ['npm', 'jest@30', 'CommonJS', 'TypeScript'],
+  ['npm', 'jest@30', 'ESM', 'TypeScript'],
+  ['npm', 'vitest@3', 'ESM', 'JavaScript'],
+  ['pnpm', 'vitest@4', 'CommonJS', 'TypeScript'],
+  ['npm', 'vitest@5', 'ESM', 'TypeScript'],
+  ['pnpm', 'vitest@5', 'CommonJS', 'JavaScript'],
+  ['pnpm', 'node:test', 'ESM', 'JavaScript'],
+  ['npm', 'node:test', 'CommonJS', 'JavaScript'],
+  ['pnpm', 'node:test', 'ESM', 'TypeScript'],
+  ['npm', 'mocha@12', 'CommonJS', 'JavaScript'],
+]).map(([manager, runner, modules, language]) => ({ manager, runner, modules, language }));
 
 /** Most users have an older version of TypeScript than this repository. */
 export const TYPESCRIPT = 'typescript@5.9.3';
@@ -33,10 +32,10 @@ export const TYPESCRIPT = 'typescript@5.9.3';
  * @param {Tools} tools
  * @returns {string[]} the packages that the project has before barksim
  */
-export function packagesOf({ node, runner, language }) {
+export function packagesOf({ runner, language }) {
   const packages = runner === 'node:test' ? [] : [runner];
   if (language === 'JavaScript') return packages;
-  return [...packages, TYPESCRIPT, `@types/node@${node}`, ...(runner === 'jest@30' ? ['ts-jest', '@types/jest'] : [])];
+  return [...packages, TYPESCRIPT, '@types/node@26', ...(runner === 'jest@30' ? ['ts-jest', '@types/jest'] : [])];
 }
 
 /**

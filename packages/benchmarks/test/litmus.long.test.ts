@@ -1,6 +1,5 @@
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
-import { isBuiltin } from 'node:module';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it, type TestContext } from 'vitest';
@@ -33,9 +32,7 @@ let isCompiled = false;
 
 afterAll(() => fs.rmSync(binaries, { recursive: true }));
 
-function needTools(context: TestContext, { caseName, kind }: Cell): void {
-  if (kind !== 'linux' && caseName.startsWith('sqlite/') && !isBuiltin('node:sqlite'))
-    skipForMissing(context, 'Node.js 24', 'run the tests with that version');
+function needTools(context: TestContext, { kind }: Cell): void {
   if (kind !== 'linux' || isCompiled) return;
   if (process.platform !== 'linux' || spawnSync('cc', ['-E', '-'], { input: '#include <sqlite3.h>' }).status !== 0)
     skipForMissing(context, "a C compiler and SQLite's headers", 'run `npm run install-test-tools` on Linux');

@@ -16,5 +16,5 @@ export { findFirstViolation, historyBefore, type HistoryVerdict } from './check-
 export { validateOperations } from './linearizability/check-linearizability.ts';
 export { checkTransactions, LIST_FLOW, LIST_TRANSACTIONS } from './transactions/client-transactions.ts';
 export { CONSISTENCY_MODELS, TRANSACTION_LEVELS, type TransactionLevel } from './transactions/consistency-models.ts';
-export { addToGroup, groupBy } from './history/group-by.ts';
+export { addToGroup } from './history/add-to-group.ts';
 export { countLeading } from './history/count-leading.ts';

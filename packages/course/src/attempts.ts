@@ -53,8 +53,8 @@ export function loadAttempt(exercise: Exercise, text: string, folder: string): S
 }
 
 /**
- * Strips types while preserving line numbers, because Node.js 20 cannot run TypeScript. The output imports the
- * unbundled barksim, so it shares the engine with the caller.
+ * Strips types while preserving line numbers. The output imports the unbundled barksim, so it shares the engine with
+ * the caller.
  */
 function compile(source: string): string {
   return transform(source, { transforms: ['typescript'], disableESTransforms: true })

@@ -35,7 +35,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - run: npm ci
       - name: Saved failures and fixed seeds
         if: github.event_name == 'pull_request' || github.event_name == 'push'

@@ -3,7 +3,7 @@
  * output must not depend on timing, because every seed has to match Node.js.
  *
  * Each program runs in a copy of `like-node/`, which it's free to modify. Subfolders contain the files that programs
- * load. A `// node OPTIONS` line passes options to Node.js, and `// since 22` sets the minimum Node.js version.
+ * load. A `// node OPTIONS` line passes options to Node.js.
  */
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
@@ -17,15 +17,10 @@ import { runPrograms, type ProgramRun } from './support/run-programs.ts';
 const SUITE = path.join(import.meta.dirname, 'like-node');
 const SEEDS = Array.from({ length: IS_LONG_RUN ? sized(2, 50) : 1 }, (_, seed) => String(seed));
 
-function firstVersionOf(program: string): number {
-  return Number(/^\/\/ since (\d+)$/m.exec(fs.readFileSync(path.join(SUITE, program), 'utf8'))?.[1] ?? 0);
-}
-
 const programs = fs
   .readdirSync(SUITE, { recursive: true, encoding: 'utf8' })
   .map((name) => name.replaceAll(path.sep, '/'))
   .filter((name) => /^[^/]+\/[^/]+\.[cm]js$/.test(name))
-  .filter((name) => firstVersionOf(name) <= Number.parseInt(process.versions.node))
   .sort();
 
 const directory = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-like-node-')));

@@ -2,7 +2,7 @@
 import module from 'node:module';
 import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { isMainThread, MessageChannel, receiveMessageOnPort, type MessagePort } from 'node:worker_threads';
+import { isMainThread } from 'node:worker_threads';
 import { describeError, SEED_LIMIT_MILLIS } from '@barksim/fuzzer';
 import { onProjectChange } from '@barksim/processes/current-project';
 import { declareEnvFiles } from '@barksim/processes/env-files';
@@ -10,14 +10,11 @@ import { ContractError, ScenarioError, trapModules } from '@barksim/sim-core';
 import { rereadEnvironment } from '@barksim/wire';
 import { UsageError } from './usage-error.ts';
 
-/** Undefined in Node.js 20. */
-const { registerHooks } = module as { registerHooks?: (hooks: object) => void };
-
 const OWN_MANIFEST = new URL('../package.json', import.meta.url).href;
 
 let registration: Promise<void> | undefined;
-/** Where the hooks report the JavaScript files that they load. In Node.js 20, they run on another thread. */
-let loadedFiles: MessagePort;
+/** The user's JavaScript files that the current import has loaded, newest first. */
+let loadedFiles: string[] = [];
 
 /**
  * Lets Node.js import the user's TypeScript files. Only the first call has any effect. Imports of `barksim` then
@@ -30,14 +27,8 @@ export function registerTypeScriptHooks(manifestUrl: string = OWN_MANIFEST): Pro
 async function register(manifestUrl: string): Promise<void> {
   // Do this first, before a user module can hold on to an unpatched Node.js function.
   trapModules();
-  const { port1, port2 } = new MessageChannel();
-  loadedFiles = port1;
-  const data = { manifestUrl, decoratorsUrl: import.meta.resolve('@barksim/processes/decorators'), loadedFiles: port2 };
-  if (registerHooks === undefined)
-    return module.register(import.meta.resolve('../dist/typescript-hooks.js'), { data, transferList: [port2] });
-  const { initialize, load, resolve } = await import('./typescript-hooks.ts');
-  initialize(data);
-  registerHooks({ load, resolve });
+  const { createHooks } = await import('./typescript-hooks.ts');
+  module.registerHooks(createHooks(manifestUrl, (file) => loadedFiles.unshift(file)));
 }
 
 /** Appended to import URLs to bypass the ES module cache when one process runs several commands. */
@@ -80,7 +71,7 @@ function withinLimit<Module>(loading: Promise<Module>, file: string): Promise<Mo
 async function importFile(file: string, directory: string): Promise<Readonly<Record<string, unknown>>> {
   const query = reloadCount === 0 ? '' : `?reload=${reloadCount}`;
   // Files from earlier imports can't be the cause of an error in this one.
-  takeLoadedFiles();
+  loadedFiles = [];
   try {
     return (await import(pathToFileURL(file).href + query)) as Record<string, unknown>;
   } catch (error) {
@@ -93,21 +84,13 @@ async function importFile(file: string, directory: string): Promise<Readonly<Rec
   }
 }
 
-/** Returns the files that the hooks have reported since the last call, newest first. */
-function takeLoadedFiles(): string[] {
-  const files: string[] = [];
-  for (let next = receiveMessageOnPort(loadedFiles); next !== undefined; next = receiveMessageOnPort(loadedFiles))
-    files.unshift(next.message as string);
-  return files;
-}
-
 /**
  * Adds the position that Node.js omits from a syntax error in an ES module, by parsing the loaded files again. Changes
  * the error itself, because Node.js may throw it again for a later import without loading anything.
  */
 async function locateSyntaxError(error: SyntaxError, directory: string): Promise<void> {
   if (innermostLine(error.stack ?? '', directory) !== undefined) return;
-  const files = takeLoadedFiles().filter((file) => file.startsWith(directory + path.sep));
+  const files = loadedFiles.filter((file) => file.startsWith(directory + path.sep));
   const { findSyntaxError } = await import('./typescript-hooks.ts');
   const found = files.map(findSyntaxError).find((each) => each !== undefined);
   if (found !== undefined) Object.assign(error, { message: found.message, stack: found.stack });

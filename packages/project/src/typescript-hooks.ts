@@ -1,68 +1,59 @@
-/**
- * Module hooks that load the user's TypeScript files, always as ES modules. They never await anything, so that they
- * work both as synchronous hooks (`registerHooks`) and on a separate thread (`register`).
- */
+/** Module hooks that load the user's TypeScript files, always as ES modules. */
 import fs from 'node:fs';
 import {
   isBuiltin,
   type LoadFnOutput,
-  type LoadHookContext,
+  type LoadHookSync,
   type ResolveFnOutput,
-  type ResolveHookContext,
+  type ResolveHookSync,
 } from 'node:module';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import type { MessagePort } from 'node:worker_threads';
 import { compileTypeScript } from '@barksim/processes/compile-typescript';
-import { clearResolverCaches, compilerOptionsOf, findModule, isTypeScript } from '@barksim/processes/find-module';
+import { compilerOptionsOf, findModule, isTypeScript } from '@barksim/processes/find-module';
 import { transformSync, type OxcError } from 'oxc-transform';
 
-/** The decorator helpers' URL. It is passed in because Node.js 20 has no `import.meta.resolve` on the hooks thread. */
-let decoratorsUrl: string;
-/** The `package.json` of the package that `barksim` imports resolve to. */
-let manifestUrl: string;
-/** Receives the path of each JavaScript file that may be an ES module, except for dependencies. */
-let loadedFiles: MessagePort;
-/** The most recent value of the `reload` query parameter, which `importUserModule` adds to bypass the module cache. */
-let lastReload: string | undefined;
+const DECORATORS_URL = import.meta.resolve('@barksim/processes/decorators');
 
-/** Node.js calls this with the `data` passed to `register`. */
-export function initialize(data: {
-  readonly manifestUrl: string;
-  readonly decoratorsUrl: string;
-  readonly loadedFiles: MessagePort;
-}): void {
-  ({ manifestUrl, decoratorsUrl, loadedFiles } = data);
+/**
+ * @param manifestUrl the `package.json` of the package that `barksim` imports resolve to
+ * @param onLoad receives the path of each JavaScript file that may be an ES module, except for dependencies
+ */
+export function createHooks(
+  manifestUrl: string,
+  onLoad: (file: string) => void,
+): { resolve: ResolveHookSync; load: LoadHookSync } {
+  return {
+    resolve: (...args) => resolve(manifestUrl, ...args),
+    load(url, context, nextLoad) {
+      const mayBeModule = /^file:[^?#]+\.m?js([?#]|$)/.test(url) && context.format !== 'commonjs';
+      if (mayBeModule && !url.includes('/node_modules/')) onLoad(fileURLToPath(url));
+      return /^file:[^?#]+\.m?tsx?([?#]|$)/.test(url) ? loadTypeScript(fileURLToPath(url)) : nextLoad(url, context);
+    },
+  };
 }
 
-type Awaitable<Value> = Value | Promise<Value>;
-
 /** Resolves imports that end in `.js`, `.ts` or no extension, and gives all importers the same copy of barksim. */
-export function resolve(
-  specifier: string,
-  context: ResolveHookContext,
-  nextResolve: (specifier: string, context?: Partial<ResolveHookContext>) => Awaitable<ResolveFnOutput>,
-): Awaitable<ResolveFnOutput> {
+function resolve(
+  manifestUrl: string,
+  ...[specifier, context, nextResolve]: Parameters<ResolveHookSync>
+): ResolveFnOutput {
   if (/^barksim(\/|$)/.test(specifier)) {
-    checkEntry(specifier);
+    checkEntry(specifier, manifestUrl);
     return nextResolve(specifier, { ...context, parentURL: manifestUrl });
   }
-  // Synchronous hooks also see `require` calls, which do their own resolution and don't accept URLs.
+  // The hooks also see `require` calls, which do their own resolution and don't accept URLs.
   if (context.conditions.includes('require')) return nextResolve(specifier, context);
   const { parentURL } = context;
   if (parentURL?.startsWith('file:') !== true || parentURL.includes('/node_modules/'))
     return nextResolve(specifier, context);
   const found = /^\.{0,2}\//.test(specifier) ? findPath(specifier, parentURL) : findAlias(specifier, parentURL);
   // When a file is reloaded, reload its imports too.
-  const reload = reloadOf(parentURL);
+  const reload = /[?&]reload=(\d+)/.exec(parentURL)?.[1];
   if (reload !== undefined) found?.searchParams.set('reload', reload);
   return nextResolve(found?.href ?? specifier, context);
 }
 
-function reloadOf(url: string): string | undefined {
-  return /[?&]reload=(\d+)/.exec(url)?.[1];
-}
-
-function checkEntry(specifier: string): void {
+function checkEntry(specifier: string, manifestUrl: string): void {
   const manifest = JSON.parse(fs.readFileSync(new URL(manifestUrl), 'utf8')) as { readonly exports: object };
   const entries = Object.keys(manifest.exports).map((subpath) => `barksim${subpath.slice(1)}`);
   if (!entries.includes(specifier)) throw new Error(`unknown import '${specifier}': expected ${entries.join(', ')}`);
@@ -84,26 +75,14 @@ function findAlias(specifier: string, parentURL: string): URL | undefined {
 }
 
 /** Compiles TypeScript with an inline source map, so that stack traces point to the original lines. */
-export function load(
-  url: string,
-  context: LoadHookContext,
-  nextLoad: (url: string, context?: Partial<LoadHookContext>) => Awaitable<LoadFnOutput>,
-): Awaitable<LoadFnOutput> {
-  // When the hooks run on a separate thread, a new `reload` value is the only sign that the project changed.
-  const reload = reloadOf(url) ?? lastReload;
-  if (reload !== lastReload) clearResolverCaches();
-  lastReload = reload;
-  const mayBeModule = /^file:[^?#]+\.m?js([?#]|$)/.test(url) && context.format !== 'commonjs';
-  if (mayBeModule && !url.includes('/node_modules/')) loadedFiles.postMessage(fileURLToPath(url));
-  if (!/^file:[^?#]+\.m?tsx?([?#]|$)/.test(url)) return nextLoad(url, context);
-  const file = fileURLToPath(url);
+function loadTypeScript(file: string): LoadFnOutput {
   const { code, map, errors } = compileTypeScript(file, fs.readFileSync(file, 'utf8'), 'module');
   const [error] = errors;
   if (error !== undefined) throw syntaxError(error);
   const inlineMap = Buffer.from(JSON.stringify(map)).toString('base64');
   // The import goes at the end so that line numbers don't shift.
   const helpers = code.includes('babelHelpers.')
-    ? `import { DECORATOR_HELPERS as babelHelpers } from ${JSON.stringify(decoratorsUrl)};`
+    ? `import { DECORATOR_HELPERS as babelHelpers } from ${JSON.stringify(DECORATORS_URL)};`
     : '';
   return {
     format: 'module',

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { resolve } from '../src/typescript-hooks.ts';
+import { createHooks } from '../src/typescript-hooks.ts';
 
 it.each([
   ['import', new URL('../package.json', import.meta.url).href],
@@ -11,5 +11,6 @@ it.each([
     importAssertions: {},
     parentURL: import.meta.url,
   };
+  const { resolve } = createHooks(import.meta.url, () => {});
   expect(resolve('../package.json', context, (url) => ({ url }))).toEqual({ url: passed });
 });

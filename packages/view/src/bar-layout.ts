@@ -2,7 +2,6 @@
  * Lays out operations as bars, for both the history page and the run page. The time axis is not to scale: it preserves
  * the order of starts and ends, but packs them as tightly as the labels allow. Sizes are in pixels.
  */
-import { groupBy } from '@barksim/checkers/internal';
 
 export interface Span {
   readonly from: number;
@@ -24,7 +23,7 @@ const TICK_SPACE = 72;
 export function layOutAxis<Bar extends Span>(bars: readonly Bar[], widthOf: (bar: Bar) => number): TimeAxis {
   const starts = new Set(bars.map(({ from }) => from));
   const moments = [...new Set([...starts, ...bars.map(({ to }) => to), Infinity])];
-  const endingAt = groupBy(bars, ({ to }) => to);
+  const endingAt = Map.groupBy(bars, ({ to }) => to);
   const positions = new Map<number, number>();
   const ticks: number[] = [];
   let x = 0;

@@ -1,13 +1,12 @@
 /** Tests how many times a run with processes is executed to build its page, and why once is not enough. */
 import fs from 'node:fs';
-import { isBuiltin } from 'node:module';
 import path from 'node:path';
 import { defineScenario, eventually, type Check } from '@barksim/authoring';
 import { withStory } from '@barksim/debugger';
 import { nodeProcess } from '@barksim/services';
 import { callFromEventLoop, failureOf, runSeed, type Fault, type Scenario } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
-import { skipForMissing, temporaryFolder } from '../../../testing/test-kit.ts';
+import { temporaryFolder } from '../../../testing/test-kit.ts';
 import { precomputeRun } from '../src/index.ts';
 
 const APP = `setInterval(() => console.log('working'), 10);
@@ -53,8 +52,7 @@ it('a page shows a failed check on an idle system without including the entire w
   expect(page.precomputed?.run.endMicros).toBeLessThan(failure.simulatedMicros);
 });
 
-it('a page masks a value that a later SQLite statement reveals as a credential', async (context) => {
-  if (!isBuiltin('node:sqlite')) skipForMissing(context, 'Node.js 24', 'run the tests with that version');
+it('a page masks a value that a later SQLite statement reveals as a credential', async () => {
   const scenario = scenarioOf(`import { DatabaseSync } from 'node:sqlite';
     const db = new DatabaseSync(':memory:');
     db.exec('CREATE TABLE users (password TEXT)');

@@ -1,5 +1,4 @@
 /** The data in a campaign report, and the interface that reporters implement. */
-import { groupBy } from '@barksim/checkers/internal';
 import { keyOfFailure, type CampaignFailure, type CampaignResult, type SeedOptions } from '@barksim/fuzzer';
 import { NO_FAULTS, rankOf, type Commit, type DisabledRule, type Failure, type PlantedBug } from '@barksim/sim-core';
 import type { CodeCoverageReport } from './code-coverage.ts';
@@ -84,7 +83,7 @@ export type FailureGroup = [CampaignFailure, ...CampaignFailure[]];
  * then built-in rules by severity. Ties are ordered by their first seed.
  */
 export function failuresByTitle({ failures }: CampaignResult): FailureGroup[] {
-  const groups = groupBy(failures, ({ title }) => title) as Map<string, FailureGroup>;
+  const groups = Map.groupBy(failures, ({ title }) => title) as Map<string, FailureGroup>;
   const placeOf = ([{ property, title, severity, failure }]: FailureGroup): number => {
     if (failure?.violation.harm !== undefined) return 0;
     const isBuiltInRule = property !== title;

@@ -6,7 +6,7 @@ import path from 'node:path';
 /** Where `npm run install-test-tools` installs Go. Debian's version is too old. */
 export const GO_PREFIX = path.join(os.homedir(), '.barksim', 'go');
 
-const MIN_MINOR_VERSION = 24;
+const MIN_MINOR_VERSION = 27;
 
 /** Finds a recent enough `go` command that targets Linux. */
 export function findGo() {

@@ -1,3 +1,3 @@
 module go-raft
 
-go 1.22
+go 1.27

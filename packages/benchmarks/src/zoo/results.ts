@@ -1,5 +1,4 @@
 /** Summarizes and formats the result of `npm run zoo`. A bug that was not found takes `Infinity` seeds. */
-import { groupBy } from '@barksim/checkers/internal';
 import { counted } from '@barksim/sim-core';
 import { markdown } from '../script.ts';
 import { median } from '../stopwatch.ts';
@@ -16,7 +15,7 @@ interface BugSummary {
 const SHARES_WITHIN = [1, 2, 10, 100];
 
 export function summarizeBugs(results: readonly SearchResult[]): BugSummary[] {
-  return [...groupBy(results, ({ search }) => search.bug.id)].map(([id, searches]) => {
+  return [...Map.groupBy(results, ({ search }) => search.bug.id)].map(([id, searches]) => {
     const seeds = searches.map(seedsToFind);
     return { id, searches, medianSeeds: median(seeds), worstSeeds: Math.max(...seeds) };
   });

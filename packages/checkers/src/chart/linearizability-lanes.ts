@@ -3,7 +3,6 @@
  * there is a violation, the order stops at the blocked operation: the first one whose result can't be explained.
  */
 import { count, describeCall, describeOperation, describeValue } from '../history/describe-operation.ts';
-import { groupBy } from '../history/group-by.ts';
 import type { Operation, OperationId } from '../history/operation.ts';
 import { InternedModel } from '../linearizability/interned-model.ts';
 import { LinearizationSearch } from '../linearizability/linearization-search.ts';
@@ -48,7 +47,7 @@ export function linearizabilityLanes(
 
   const shown = nearestTo(blocked, part);
   if (shown.length < part.length) notes.push(`The chart leaves out ${count(part.length - shown.length, 'operation')}.`);
-  const lanes = [...groupBy(shown, ({ client }) => client)].map(([client, operations]) => ({
+  const lanes = [...Map.groupBy(shown, ({ client }) => client)].map(([client, operations]) => ({
     name: `client ${client}`,
     bars: operations.map((operation): ChartBar => ({
       id: operation.id,

@@ -1,6 +1,5 @@
 /** Charts for transactions and Jepsen's checks. They highlight the operations that prove a violation (the witness). */
 import { describeValue } from '../history/describe-operation.ts';
-import { groupBy } from '../history/group-by.ts';
 import type { OperationId } from '../history/operation.ts';
 import type { ParsedOperation } from '../readers/history-event.ts';
 import { describeTransaction, nameOf, type Transaction } from '../transactions/transaction.ts';
@@ -11,7 +10,7 @@ const MAX_BARS = 400;
 const MAX_BEFORE_WITNESS = 20;
 
 export function transactionLanes(transactions: readonly Transaction[], witness: ReadonlySet<OperationId>): ChartLane[] {
-  const sessions = groupBy(nearestTo(witness, transactions), ({ session }) => session);
+  const sessions = Map.groupBy(nearestTo(witness, transactions), ({ session }) => session);
   return [...sessions].map(([session, members]) => ({
     name: `session ${session}`,
     bars: members.map((transaction, index) => {
@@ -33,7 +32,7 @@ export function transactionLanes(transactions: readonly Transaction[], witness: 
 }
 
 export function operationLanes(operations: readonly ParsedOperation[], witness: ReadonlySet<OperationId>): ChartLane[] {
-  const processes = groupBy(nearestTo(witness, operations), ({ process }) => process);
+  const processes = Map.groupBy(nearestTo(witness, operations), ({ process }) => process);
   return [...processes].map(([process, members]) => ({
     name: `process ${process}`,
     bars: members.map(({ id, f, argument, result, outcome, invokedOrder, returnedOrder }) => {

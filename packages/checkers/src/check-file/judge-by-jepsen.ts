@@ -1,6 +1,5 @@
 /** Runs a Jepsen-style check on each key separately. */
 import { describeValue } from '../history/describe-operation.ts';
-import { groupBy } from '../history/group-by.ts';
 import type { BankOptions } from '../jepsen/bank-check.ts';
 import type { ParsedOperation } from '../readers/history-event.ts';
 import { operationEntries, type Judgment } from './check-report.ts';
@@ -10,7 +9,7 @@ const WORST_FIRST = ['violation', 'unknown', 'ok'];
 
 /** Runs a Jepsen-style check on each key and returns the worst result. */
 export function judgeByJepsen(parsed: readonly ParsedOperation[], model: JepsenModel, options: BankOptions): Judgment {
-  const keys = groupBy(parsed, ({ key }) => key);
+  const keys = Map.groupBy(parsed, ({ key }) => key);
   if (keys.size === 0) keys.set(undefined, []);
   const outcomes = [...keys].map(([key, operations]): Judgment => {
     const { problems = [], undecided, details = {} } = JEPSEN_MODELS[model](operations, options);

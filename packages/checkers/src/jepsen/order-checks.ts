@@ -1,6 +1,6 @@
 /** Jepsen's checks of the order in which writes become visible: `long-fork` and `comments`. */
 import { canonicalText } from '../history/canonical-text.ts';
-import { addToGroup } from '../history/group-by.ts';
+import { addToGroup } from '../history/add-to-group.ts';
 import type { OperationId } from '../history/operation.ts';
 import type { ParsedOperation } from '../readers/history-event.ts';
 import { elementsOf, isCompletedRead, type JepsenProblem, type JepsenVerdict } from './jepsen-verdict.ts';

@@ -1,6 +1,5 @@
 /** Jepsen's `set`, `set-full` and `unique-ids` checks (jepsen.checker). */
 import { canonicalText } from '../history/canonical-text.ts';
-import { groupBy } from '../history/group-by.ts';
 import { byReturn } from '../history/operation.ts';
 import type { ParsedOperation } from '../readers/history-event.ts';
 import { elementsOf, isCompletedRead, type JepsenProblem, type JepsenVerdict } from './jepsen-verdict.ts';
@@ -67,7 +66,7 @@ export function checkSetFull(operations: readonly ParsedOperation[]): JepsenVerd
   }
   const problems: JepsenProblem[] = [];
   for (const read of operations.filter(isCompletedRead)) {
-    const elements = groupBy(elementsOf(read), canonicalText);
+    const elements = Map.groupBy(elementsOf(read), canonicalText);
     const repeated = [...elements].filter(([, copies]) => copies.length > 1).map(([text]) => text);
     if (repeated.length > 0) {
       const explanation = `Operation ${read.id} returned elements more than once: ${listOf(repeated)}.`;
@@ -112,7 +111,7 @@ function isAfter(read: ParsedOperation | undefined, other: ParsedOperation | und
 export function checkUniqueIds(operations: readonly ParsedOperation[]): JepsenVerdict {
   const attempts = operations.filter(({ f }) => f === 'generate');
   const acknowledged = attempts.filter(({ outcome }) => outcome === 'ok');
-  const problems = [...groupBy(acknowledged, ({ result }) => canonicalText(result))]
+  const problems = [...Map.groupBy(acknowledged, ({ result }) => canonicalText(result))]
     .filter(([, members]) => members.length > 1)
     .map(([text, members]): JepsenProblem => {
       const ids = members.map(({ id }) => id);

@@ -5,7 +5,6 @@
  * budget, so an obvious violation in one part is found before much time is spent on the others.
  */
 import { count, describeValue } from '../history/describe-operation.ts';
-import { groupBy } from '../history/group-by.ts';
 import { malformedOperation } from '../history/malformed-history.ts';
 import { byInvocation, type Operation } from '../history/operation.ts';
 import type { Specification } from '../models/specification.ts';
@@ -80,7 +79,7 @@ export function independentParts(
   operations: readonly Operation[],
   specification: Specification,
 ): readonly (readonly Operation[])[] {
-  const keys = groupBy(operations.toSorted(byInvocation), ({ key }) => key);
+  const keys = Map.groupBy(operations.toSorted(byInvocation), ({ key }) => key);
   return [...keys.values()].flatMap((part) => specification.split?.(part) ?? [part]);
 }
 

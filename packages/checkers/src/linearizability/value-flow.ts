@@ -3,7 +3,7 @@
  * than it was added, or went missing after it was added. This takes one pass over the values, whereas a search might
  * have to try every order. A history that passes can still be incorrect.
  */
-import { addToGroup } from '../history/group-by.ts';
+import { addToGroup } from '../history/add-to-group.ts';
 import { byInvocation, byReturn, isPending, type Operation } from '../history/operation.ts';
 import { count, describeWithoutKey, listAlternatives } from '../history/describe-operation.ts';
 import type { ValueFlow } from '../models/specification.ts';

@@ -1,6 +1,5 @@
 import { canonicalText } from '../history/canonical-text.ts';
 import { describeValue } from '../history/describe-operation.ts';
-import { groupBy } from '../history/group-by.ts';
 import { malformedOperation } from '../history/malformed-history.ts';
 import { isPending, type Operation } from '../history/operation.ts';
 import { IMPOSSIBLE, type Specification } from './specification.ts';
@@ -71,7 +70,7 @@ function applyToSet(state: Elements, operation: Operation): Elements | typeof IM
 function splitByElement(operations: readonly Operation[]): readonly (readonly Operation[])[] {
   if (operations.some((operation) => operation.f === 'read' && !isPending(operation))) return [operations];
   const onElements = operations.filter(({ f }) => f !== 'read');
-  return [...groupBy(onElements, ({ value }) => canonicalText(value)).values()];
+  return [...Map.groupBy(onElements, ({ value }) => canonicalText(value)).values()];
 }
 
 /**
@@ -121,7 +120,7 @@ function elementList(name: 'queue' | 'stack', add: string, remove: string): Spec
     // element.
     removableGroups: (operations) => {
       if (operations.some((operation) => operation.f === remove && isPending(operation))) return [];
-      const groups = groupBy(
+      const groups = Map.groupBy(
         operations.filter((operation) => !isEmptyResult(operation)),
         elementOf,
       );
@@ -141,7 +140,7 @@ function elementList(name: 'queue' | 'stack', add: string, remove: string): Spec
    * `add` is rejected if the removals happened the other way around. Applies only to elements that are added once.
    */
   const narrow = (operations: readonly Operation[]): Specification<readonly unknown[]> => {
-    const adds = groupBy(
+    const adds = Map.groupBy(
       operations.filter(({ f }) => f === add),
       elementOf,
     );

@@ -1,7 +1,6 @@
 /** A group of registers that transactions read and write atomically, like Knossos's multi-register. */
 import { canonicalText } from '../history/canonical-text.ts';
 import { describeValue } from '../history/describe-operation.ts';
-import { groupBy } from '../history/group-by.ts';
 import { malformedOperation } from '../history/malformed-history.ts';
 import { isPending, type Operation } from '../history/operation.ts';
 import { isSame } from './registers.ts';
@@ -101,5 +100,5 @@ function splitByConnectedKeys(operations: readonly Operation[]): readonly (reado
     }
   }
   const nonEmpty = operations.filter((operation) => stepsOf(operation).length > 0);
-  return [...groupBy(nonEmpty, (operation) => rootOf(canonicalText(stepsOf(operation)[0]![1]))).values()];
+  return [...Map.groupBy(nonEmpty, (operation) => rootOf(canonicalText(stepsOf(operation)[0]![1]))).values()];
 }

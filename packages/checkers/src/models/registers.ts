@@ -4,7 +4,6 @@
  */
 import { canonicalText } from '../history/canonical-text.ts';
 import { describeValue } from '../history/describe-operation.ts';
-import { groupBy } from '../history/group-by.ts';
 import { malformedOperation } from '../history/malformed-history.ts';
 import { isPending, type Operation } from '../history/operation.ts';
 import { IMPOSSIBLE, type Specification } from './specification.ts';
@@ -116,7 +115,7 @@ export function isSame(left: unknown, right: unknown): boolean {
 function groupsOfValues(operations: readonly Operation[]): readonly (readonly Operation[])[] {
   if (operations.some((operation) => operation.f === 'append' || isFailedCas(operation))) return [];
   const readsAndWrites = operations.filter(({ f }) => f !== 'cas');
-  const groups = groupBy(readsAndWrites, (operation) =>
+  const groups = Map.groupBy(readsAndWrites, (operation) =>
     canonicalText(isRead(operation) ? operation.result : operation.value),
   );
   for (const { f, expected } of operations) if (f === 'cas') groups.delete(canonicalText(expected));

@@ -2,7 +2,6 @@
  * A faster `checkLinearizability` for registers and key-value stores. If all values written to a key are unique, no
  * search is needed (see `zones.ts`). Otherwise, the search uses a specialized numeric model.
  */
-import { groupBy } from '../history/group-by.ts';
 import { byInvocation, type Operation } from '../history/operation.ts';
 import {
   checkLinearizability,
@@ -34,7 +33,7 @@ export function checkHistory(
   const { initial } = specification;
   const parts: Operation[][] = [];
   let violation: LinearizabilityVerdict | undefined;
-  for (const part of groupBy(operations, ({ key }) => key).values()) {
+  for (const part of Map.groupBy(operations, ({ key }) => key).values()) {
     const outcome = judgeZones(part.sort(byInvocation), specification);
     if (outcome === 'not-applicable') parts.push(part);
     else if (outcome !== 'linearizable') violation ??= violationOf(part, { ...outcome, statesBefore: [initial] }, 0);

@@ -8,7 +8,6 @@
  * The algorithm adds the constraints implied by the reads until it reaches a fixed point (Wei et al. for PRAM;
  * Bouajjani et al., POPL 2017, for causal memory). A cycle means that the model is violated.
  */
-import { groupBy } from '../history/group-by.ts';
 import { ClosedOrder, type OrderEdge } from '../transactions/order-graph.ts';
 import { INITIAL, type SessionHistory } from './session-history.ts';
 
@@ -46,7 +45,7 @@ function baseOrder({ nodes, clients }: SessionHistory, model: ViewModel, viewer:
 
 function saturate({ nodes }: SessionHistory, client: readonly number[], order: ClosedOrder): void {
   const writes = [...nodes.keys()].filter((node) => nodes[node]!.isWrite && node !== INITIAL);
-  const writesOf = groupBy(writes, (node) => nodes[node]!.key);
+  const writesOf = Map.groupBy(writes, (node) => nodes[node]!.key);
   const readers = client.filter((node) => !nodes[node]!.isWrite);
   order.saturate(() => {
     for (const reader of readers) order.protectRead(reader, nodes[reader]!, writesOf.get(nodes[reader]!.key));

@@ -7,7 +7,6 @@
  * pending operation is treated as a separate client, since it could take effect at any later time, or never.
  */
 import { canonicalText } from '../history/canonical-text.ts';
-import { groupBy } from '../history/group-by.ts';
 import { byInvocation, isPending, type Operation } from '../history/operation.ts';
 import type { SearchOutcome } from '../linearizability/linearization-search.ts';
 import { IMPOSSIBLE, type Specification } from '../models/specification.ts';
@@ -21,7 +20,10 @@ export function searchSequentialOrder(
   const sorted = operations.toSorted(byInvocation);
   const completed = sorted.filter((operation) => !isPending(operation));
   const pending = sorted.filter((operation) => isPending(operation) && !specification.isObserver(operation));
-  const clients = [...groupBy(completed, ({ client }) => client).values(), ...pending.map((operation) => [operation])];
+  const clients = [
+    ...Map.groupBy(completed, ({ client }) => client).values(),
+    ...pending.map((operation) => [operation]),
+  ];
   let steps = 0;
   /** How many of each client's operations have been ordered so far. */
   const progress = clients.map(() => 0);

@@ -7,7 +7,7 @@
  * after its call.
  */
 import { canonicalText } from '../history/canonical-text.ts';
-import { addToGroup } from '../history/group-by.ts';
+import { addToGroup } from '../history/add-to-group.ts';
 import { byInvocation, isPending, type Operation } from '../history/operation.ts';
 import { isRead, isWrite } from '../models/registers.ts';
 import { versionText } from '../transactions/transaction.ts';

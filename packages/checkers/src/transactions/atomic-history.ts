@@ -3,7 +3,7 @@
  * transaction wrote and the transaction that each read saw. All values written to a key must be unique.
  */
 import { canonicalText } from '../history/canonical-text.ts';
-import { addToGroup } from '../history/group-by.ts';
+import { addToGroup } from '../history/add-to-group.ts';
 import { resolveReads } from './register-reads.ts';
 import { indexWrites, type Anomaly, type Transaction } from './transaction.ts';
 

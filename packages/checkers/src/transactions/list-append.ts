@@ -6,7 +6,7 @@
  */
 import { canonicalText } from '../history/canonical-text.ts';
 import { describeValue } from '../history/describe-operation.ts';
-import { addToGroup, groupBy } from '../history/group-by.ts';
+import { addToGroup } from '../history/add-to-group.ts';
 import type { Inference } from './check-anomalies.ts';
 import { READ_WRITE, WRITE_READ, WRITE_WRITE, type ListStep } from './dependency-graph.ts';
 import {
@@ -47,7 +47,7 @@ export function inferListVersions(transactions: readonly Transaction[], inferenc
   for (const [by, reader] of transactions.entries()) {
     if (reader.outcome !== 'committed') continue;
     const known = reader.steps.filter(({ f, value }) => f === 'append' || value !== undefined);
-    for (const [key, steps] of groupBy(known, (step) => canonicalText(step.key)))
+    for (const [key, steps] of Map.groupBy(known, (step) => canonicalText(step.key)))
       for (const read of checkOwnSteps(reader, by, steps, inference)) addToGroup(readsByKey, key, read);
   }
   const committed = findCommitted(transactions, writes, readsByKey);
@@ -170,7 +170,7 @@ function checkDirtyUpdate(history: KeyHistory, order: readonly string[]): void {
 /** Reports committed transactions that read the same version and then appended to it. */
 function checkLostUpdate({ reads, label, report }: KeyHistory): void {
   const updates = reads.filter(({ startsUpdate }) => startsUpdate);
-  for (const rivals of groupBy(updates, ({ elements }) => elements.join()).values()) {
+  for (const rivals of Map.groupBy(updates, ({ elements }) => elements.join()).values()) {
     if (rivals.length < 2) continue;
     const members = rivals.map(({ reader }) => reader);
     const names = members.map(nameOf).join(' and ');

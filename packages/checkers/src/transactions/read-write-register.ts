@@ -4,7 +4,7 @@
  */
 import { canonicalText } from '../history/canonical-text.ts';
 import { describeValue } from '../history/describe-operation.ts';
-import { addToGroup } from '../history/group-by.ts';
+import { addToGroup } from '../history/add-to-group.ts';
 import type { Inference } from './check-anomalies.ts';
 import { READ_WRITE, WRITE_READ } from './dependency-graph.ts';
 import { NIL, resolveReads } from './register-reads.ts';

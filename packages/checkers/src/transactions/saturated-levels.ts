@@ -3,7 +3,7 @@
  * builds a graph of the ordering constraints implied by the reads. A cycle means that the level is violated.
  */
 import { countLeading } from '../history/count-leading.ts';
-import { addToGroup } from '../history/group-by.ts';
+import { addToGroup } from '../history/add-to-group.ts';
 import { INITIAL, type AtomicHistory } from './atomic-history.ts';
 import { OrderGraph, type OrderEdge } from './order-graph.ts';
 

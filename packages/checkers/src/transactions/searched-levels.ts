@@ -7,7 +7,7 @@
  * 2. The edges implied by the reads are added until a fixed point is reached. A cycle means that the level is violated.
  * 3. If there is no cycle, a search looks for a serial order of the units in which every read sees the latest write.
  */
-import { addToGroup } from '../history/group-by.ts';
+import { addToGroup } from '../history/add-to-group.ts';
 import { INITIAL, type AtomicHistory } from './atomic-history.ts';
 import { ClosedOrder, type OrderEdge } from './order-graph.ts';
 import { SerialSearch, type SerialUnit } from './serial-order.ts';

@@ -1,6 +1,5 @@
 import { canonicalText } from '../history/canonical-text.ts';
 import { describeValue } from '../history/describe-operation.ts';
-import { groupBy } from '../history/group-by.ts';
 import { MalformedHistory } from '../history/malformed-history.ts';
 import type { OperationId } from '../history/operation.ts';
 
@@ -51,7 +50,7 @@ export function indexWrites(transactions: readonly Transaction[], write: 'w' | '
   const index = new Map<string, Map<string, Write>>();
   for (const [by, { steps, outcome }] of transactions.entries()) {
     const writes = steps.filter(({ f }) => f === write);
-    for (const [key, ofKey] of groupBy(writes, (step) => canonicalText(step.key))) {
+    for (const [key, ofKey] of Map.groupBy(writes, (step) => canonicalText(step.key))) {
       const versions = index.get(key) ?? new Map<string, Write>();
       index.set(key, versions);
       for (const step of ofKey) {

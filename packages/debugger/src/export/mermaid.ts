@@ -1,5 +1,4 @@
 /** Formats a run as a Mermaid sequence diagram, which GitHub and GitLab render in issues and READMEs. */
-import { groupBy } from '@barksim/checkers/internal';
 import { nodesIn, predicateOf, withoutLosses, type EventSentence } from '../model/run-event.ts';
 import { wrapped } from '../rendering/wrapped.ts';
 import type { ExportedRun } from './exported-run.ts';
@@ -22,7 +21,7 @@ export function toMermaid({ events, failure }: ExportedRun): string {
   for (const { index, arrival, isRoutineArrival, sentences, isMinor, losses } of events) {
     if (arrival !== undefined && !isRoutineArrival)
       lines.push(`  ${idOf(arrival.from)}->>${idOf(arrival.to)}: ${escape(arrival.name)}`);
-    for (const [node, own] of isMinor ? [] : groupBy(sentences, (sentence) => sentence.node)) {
+    for (const [node, own] of isMinor ? [] : Map.groupBy(sentences, (sentence) => sentence.node)) {
       const over = node === undefined ? everyone : idOf(node);
       const width = node === undefined ? fullWidth : NOTE_WIDTH;
       lines.push(note(over, `#${index} ${own.map(withoutNode).join('; ')}`, width));

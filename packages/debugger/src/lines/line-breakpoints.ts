@@ -3,7 +3,6 @@
  * while the run is paused.
  */
 import vm from 'node:vm';
-import { groupBy } from '@barksim/checkers/internal';
 import { didYouMean } from '@barksim/sim-core';
 import type { BreakpointRequest, LineBreakpoint } from './line-types.ts';
 import type { LoggedRun } from './replayer.ts';
@@ -34,7 +33,7 @@ export class LineBreakpoints {
     });
     this.#byFile.set(file, breakpoints);
     const usable = [...this.#byFile.values()].flat().filter(({ problem }) => problem === undefined);
-    this.#byLine = groupBy(usable, ({ line }) => line);
+    this.#byLine = Map.groupBy(usable, ({ line }) => line);
     return breakpoints;
   }
 

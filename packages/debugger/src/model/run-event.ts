@@ -1,5 +1,4 @@
 /** The event model shared by all front ends: stories, the terminal, the HTML viewer, editors and exports. */
-import { groupBy } from '@barksim/checkers/internal';
 import type { EventLines, Micros, SourcePlace, StoryLine, StoryLineParts } from '@barksim/sim-core';
 import type { PlainSentence } from './plain-narrator.ts';
 
@@ -117,5 +116,5 @@ export function nodesIn(
 export function groupByEvent<Item extends { readonly eventIndex: number }>(
   items: readonly Item[],
 ): Map<number, Item[]> {
-  return groupBy(items, ({ eventIndex }) => eventIndex);
+  return Map.groupBy(items, ({ eventIndex }) => eventIndex);
 }

@@ -1,5 +1,4 @@
 /** Gives access to a run's nodes and their narrators, and describes their messages. */
-import { groupBy } from '@barksim/checkers/internal';
 import {
   findFaultDefinition,
   nodeKindOf,
@@ -105,7 +104,7 @@ export class RunNodes {
 
   /** Lists messages with their receivers. `describe` gets the messages that have the same name. */
   listMessages(sent: readonly TraceLine[], describe?: (lines: readonly TraceLine[]) => string): string {
-    const groups = [...groupBy(sent, (line) => this.nameMessage(line))];
+    const groups = [...Map.groupBy(sent, (line) => this.nameMessage(line))];
     const receiversOf = (lines: readonly TraceLine[]): string => [...new Set(lines.map(({ to }) => to))].join(', ');
     return groups.map(([name, lines]) => `${describe?.(lines) ?? name} to ${receiversOf(lines)}`).join(', and ');
   }

@@ -1,5 +1,4 @@
 /** Describes the writes that a state machine or real server lost in a power failure. */
-import { groupBy } from '@barksim/checkers/internal';
 import { counted, grouped, type LostWrite, type LostWritesFact } from '@barksim/sim-core';
 import { describeFileCall } from '@barksim/sim-core/internal';
 import { changesBetween } from './short-texts.ts';
@@ -13,7 +12,9 @@ const MAX_PARTS = 3;
 export function describeLostWrites({ writes, lastCalls }: Omit<LostWritesFact, 'type'>): string {
   const calls = `these file operations: ${lastCalls?.map(describeFileCall).join(', ')}`;
   if (writes.length === 0 && lastCalls !== undefined) return `stops after ${calls}`;
-  const folded = groupBy(writes, (write) => ('bytes' in write ? `${write.type} ${write.name}` : describeWrite(write)));
+  const folded = Map.groupBy(writes, (write) =>
+    'bytes' in write ? `${write.type} ${write.name}` : describeWrite(write),
+  );
   const loss = `loses unsynced writes: ${Array.from(folded.values(), describeAlike).join('; ')}`;
   return lastCalls === undefined ? loss : `${loss}. It stopped after ${calls}`;
 }

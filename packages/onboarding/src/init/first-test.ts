@@ -69,7 +69,7 @@ function mochaTest(project: UserProject): FirstTest {
   return { file, text, command: commandLine(project, 'execute-local', 'mocha', file) };
 }
 
-/** Generates a node:test file in JavaScript, because Node.js 20 can't run TypeScript. */
+/** Generates a node:test file in JavaScript, which runs whatever the project's TypeScript settings are. */
 function nodeTest({ isModule }: UserProject, file = 'sim/counter.test.js'): FirstTest {
   const text = [
     importLine('test', 'node:test', isModule),

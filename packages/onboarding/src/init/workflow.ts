@@ -32,7 +32,6 @@ export async function workflowFile(
       [...uploaded].map((each) => `${margin}${each}\n`).join(''),
     )
     .replace(/(?<=--seeds )\d+/, (seeds) => String(Math.min(Number(seeds), maxSeeds)))
-    .replace('node-version: 24', `node-version: ${process.versions.node.split('.')[0]}`)
     .replace('npm ci', setupOf(project) + commandLine(project, 'frozen'))
     .replaceAll('npx barksim', commandLine(project, 'execute-local', 'barksim'))
     .replace('[counter]', () => `[${names.map((name) => JSON.stringify(name)).join(', ')}]`);

@@ -18,8 +18,7 @@ const DECODERS: Readonly<Record<string, ((bytes: Buffer) => Buffer) | undefined>
   gzip: zlib.gunzipSync,
   deflate: zlib.inflateSync,
   br: zlib.brotliDecompressSync,
-  // Available since Node.js 22.15.
-  zstd: (zlib as { zstdDecompressSync?: (bytes: Buffer) => Buffer }).zstdDecompressSync,
+  zstd: zlib.zstdDecompressSync,
 };
 /** Headers that describe the bytes on the wire, and so become wrong after decoding or masking. */
 const FRAMING = ['content-length', 'transfer-encoding'];

@@ -6,11 +6,10 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { BuildOutputs } from '@barksim/processes';
 import { beforeEach, expect, it } from 'vitest';
-import { filesIn, IS_NIGHTLY, skipForMissing, workingDirectory, writeProject } from '../../../../testing/test-kit.ts';
+import { filesIn, IS_NIGHTLY, workingDirectory, writeProject } from '../../../../testing/test-kit.ts';
 // oxlint-disable-next-line eslint/no-restricted-imports -- both packages share this logic for skipping tests
 import { needPostgres } from '../../../servers/test/installed-servers.ts';
 import { environmentOf } from '../../src/record/environment.ts';
-import { isAtLeast } from '../../src/repository/versions.ts';
 import { runInit, runRecord, runScenario, withScenario } from '../support/commands.ts';
 import { at, read } from '../support/project-folder.ts';
 
@@ -18,7 +17,6 @@ const APPS = fileURLToPath(new URL('../../../../applications/repositories', impo
 
 beforeEach((context) => {
   needPostgres(context);
-  if (!isAtLeast(process.versions.node, '24')) skipForMissing(context, 'Node.js 24', 'run the tests with that version');
 });
 
 /** Adds tarball URLs to the lock file. Without them, npm fetches every package's version list, which takes minutes. */

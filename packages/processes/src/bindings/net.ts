@@ -7,7 +7,7 @@ import { errnoOf } from '../errors/system-error.ts';
 import type { Timeout } from '../guest/guest-timers.ts';
 import type { Guest } from '../guest/guest.ts';
 import type { SharedAddress } from '../guest/ipc/cluster-member.ts';
-import { assumeMembers, binding, findSymbol, required } from '../node-internals/private-parts.ts';
+import { assumeMembers, findSymbol, required } from '../node-internals/private-parts.ts';
 import { stackUnlessSkipped } from '../source-positions.ts';
 import { callableClass } from './callable-class.ts';
 import { createLookup } from './dns.ts';
@@ -43,9 +43,6 @@ const TIMEOUT = findSymbol(new net.Socket(), 'timeout');
 /** The symbols for the `onread` option's buffer, and for the function that supplies the next buffer. */
 const BUFFER = findSymbol(new net.Socket(), 'kBuffer');
 const NEXT_BUFFER = findSymbol(new net.Socket(), 'kBufferGen');
-
-/** Node.js 20 ignores the `reusePort` option. */
-const HAS_REUSE_PORT = 'UV_TCP_REUSEPORT' in binding('tcp_wrap', 'constants').constants;
 
 const MAX_TIMEOUT_MILLIS = 2 ** 31 - 1;
 
@@ -161,7 +158,7 @@ export function createNet(guest: Guest): SimulatedNet {
     const handle =
       port < 0 ? new ListeningHandle(guest, '::', address!) : new ListeningHandle(guest, address ?? '::', port);
     // With `reusePort`, the server shares its port with any process on the machine that also sets it.
-    handle.sharedBy = reusePort && HAS_REUSE_PORT ? guest.machine : member?.ports;
+    handle.sharedBy = reusePort ? guest.machine : member?.ports;
     handle.stack = stack;
     return handle;
   }

@@ -15,7 +15,7 @@ export function cloneInPlace(...args: Parameters<typeof structuredClone>): unkno
   return realClone(...args);
 }
 
-/** Replaces `Blob.stream`, which uses real immediates in Node.js 24 and later. */
+/** Replaces `Blob.stream`, which uses real immediates. */
 export function streamBlob(this: Blob): ReadableStream<Uint8Array> {
   return new ReadableStream({
     type: 'bytes',

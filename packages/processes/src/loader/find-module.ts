@@ -41,7 +41,7 @@ const RESOLVERS = createResolvers(RULES);
 const WITH_TSCONFIG = createResolvers({ ...RULES, tsconfig: 'auto' });
 
 /** Makes the resolvers look at the disk again. */
-export function clearResolverCaches(): void {
+function clearResolverCaches(): void {
   for (const resolver of [RESOLVERS, WITH_TSCONFIG].flatMap(Object.values)) resolver.clearCache();
 }
 onProjectChange(clearResolverCaches);

@@ -199,7 +199,7 @@ export class ModuleLoader {
     );
   }
 
-  /** Evaluates an ES module synchronously, as `require` has done since Node.js 22. */
+  /** Evaluates an ES module synchronously, as Node's `require` does. */
   #requireEsModule(target: Target): Namespace {
     const known = this.#esModules.get(idOf(target));
     if (known !== undefined) return known.namespace;

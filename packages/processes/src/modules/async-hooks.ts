@@ -13,16 +13,7 @@ export function createAsyncHooks(guest: Guest): typeof asyncHooks {
       : function call(this: unknown, ...args: unknown[]): void {
           if (findCurrentGuest() === guest) callback.apply(this, args);
         };
-  // Before Node.js 24, each instance stays in a global list until it is disabled. That list is scanned for every new
-  // promise.
-  class AsyncLocalStorage<Store> extends asyncHooks.AsyncLocalStorage<Store> {
-    constructor(...args: []) {
-      super(...args);
-      guest.handles.add({ keepsRunning: false, dispose: () => this.disable() });
-    }
-  }
   return copyModule(asyncHooks, {
-    AsyncLocalStorage,
     createHook(callbacks: asyncHooks.HookCallbacks) {
       const confined = Object.fromEntries(CALLBACKS.map((name) => [name, confine(callbacks[name])]));
       const hook = asyncHooks.createHook({ ...callbacks, ...confined });

@@ -88,9 +88,7 @@ export class BuiltinModules {
       'fs/promises': () => get('fs').promises,
       http: () => {
         const http = createHttp(guest, net());
-        // Node.js 22 has `CloseEvent` here, but not as a global.
-        const classes = ['CloseEvent', 'MessageEvent', 'WebSocket'].filter((name) => name in http);
-        defineUndiciClasses(http, classes, guest);
+        defineUndiciClasses(http, ['CloseEvent', 'MessageEvent', 'WebSocket'], guest);
         return http;
       },
       http2: () => createHttp2(guest),

@@ -7,14 +7,14 @@
  */
 import process from 'node:process';
 import { ScenarioError } from '@barksim/sim-core';
-import { TESTED_VERSIONS } from './node-version.ts';
+import { TESTED_MAJOR } from './node-version.ts';
 
 const missing: string[] = [];
 
 function refuse(names: readonly string[]): never {
   throw new ScenarioError(
     `simulated processes need Node.js internals that are missing from version ${process.versions.node} ` +
-      `(${names.join(', ')}): use an earlier release of Node.js ${TESTED_VERSIONS}, or upgrade barksim`,
+      `(${names.join(', ')}): use an earlier release of Node.js ${TESTED_MAJOR}, or upgrade barksim`,
     undefined,
   );
 }

@@ -1,4 +1,4 @@
-/** Runs SQL outside of a simulation. It uses the WebAssembly build because Node.js 20 doesn't include SQLite. */
+/** Runs SQL outside of a simulation. It uses the same build of SQLite as the simulated processes. */
 import { applyNativeDefaults } from './connection.ts';
 import { SqliteWasm } from './sqlite-wasm.ts';
 

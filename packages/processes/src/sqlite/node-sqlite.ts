@@ -1,4 +1,4 @@
-/** `node:sqlite`. It provides the Node.js 24 API on every version that has the module. */
+/** `node:sqlite`. It provides the API of Node.js 26.15 on every release. */
 import { codedError } from '../errors/argument-errors.ts';
 import { notSimulated } from '../errors/not-simulated.ts';
 import type { Guest } from '../guest/guest.ts';
@@ -168,7 +168,7 @@ export function createNodeSqlite(guest: Guest): object {
     }
   }
 
-  for (const name of ['applyChangeset', 'createSession', 'loadExtension', 'setAuthorizer'])
+  for (const name of ['applyChangeset', 'createModule', 'createSession', 'loadExtension', 'setAuthorizer'])
     Reflect.set(DatabaseSync.prototype, name, () => refuse(name));
 
   function backup(database: unknown, path: unknown, options?: unknown): Promise<number> {
@@ -194,7 +194,9 @@ export function createNodeSqlite(guest: Guest): object {
   }
 
   return {
+    Database: DatabaseSync,
     DatabaseSync,
+    Statement: StatementSync,
     StatementSync,
     backup,
     get constants() {

@@ -1,4 +1,5 @@
 /** The `StatementSync` class from `node:sqlite`. */
+import { types } from 'node:util';
 import { codedError } from '../errors/argument-errors.ts';
 import { notSimulated } from '../errors/not-simulated.ts';
 import type { SqliteValue } from '../guest/guest-listener.ts';
@@ -141,7 +142,7 @@ function bindAll(statement: Statement, args: readonly unknown[], settings: State
   statement.reset();
   statement.clearBindings();
   const { parameters } = statement;
-  const hasNames = Object(args[0]) === args[0] && !ArrayBuffer.isView(args[0]);
+  const hasNames = Object(args[0]) === args[0] && !ArrayBuffer.isView(args[0]) && !types.isAnyArrayBuffer(args[0]);
   for (const [name, value] of hasNames ? Object.entries(args[0]!) : []) {
     const at = findParameter(parameters, name, settings.allowBareNamedParameters);
     if (at >= 0) statement.bind(at, parameterToSql(value, at));
@@ -167,7 +168,9 @@ function findParameter(parameters: readonly (string | null)[], name: string, all
 }
 
 function parameterToSql(given: unknown, at: number): SqliteValue {
-  const value = toSqlValue(given);
+  if (given === undefined) return null;
+  if (typeof given === 'boolean') return BigInt(given);
+  const value = toSqlValue(types.isAnyArrayBuffer(given) ? new Uint8Array(given) : given);
   if (value !== undefined) return value;
   if (typeof given === 'bigint')
     throw codedError('ERR_INVALID_ARG_VALUE', 'BigInt value is too large to bind.', TypeError);

@@ -3,16 +3,13 @@ export interface Attack {
   readonly code: string;
   /** Matches the function's result or error message. */
   readonly outcome: RegExp;
-  /** The first major version of Node.js that has the feature. Default: 20. */
-  readonly since?: number;
 }
 
-const refused = (code: string, what: string, since = 20): Attack => ({
+const refused = (code: string, what: string): Attack => ({
   code,
   outcome: new RegExp(`^${what}: not available in a simulated process; `),
-  since,
 });
-const gives = (code: string, outcome: RegExp, since = 20): Attack => ({ code, outcome, since });
+const gives = (code: string, outcome: RegExp): Attack => ({ code, outcome });
 
 /** A simulated process's clock starts in November 2023. */
 const EPOCH_MILLIS = /^1700000000\d{3}$/;
@@ -23,7 +20,6 @@ const failsToConnect = (webSocket: string): Attack =>
     `const socket = new (${webSocket})('ws://127.0.0.1:1234/');
     return new Promise((resolve) => (socket.onclose = ({ code }) => resolve(code)));`,
     /^1006$/,
-    22,
   );
 
 const NETWORK: Readonly<Record<string, Attack>> = {
@@ -72,7 +68,7 @@ const DISK: Readonly<Record<string, Attack>> = {
      return [fs.readdirSync('a', { recursive: true }), entries.map((entry) => entry.parentPath)].join(' ')`,
     /^b,b\/c a,a\/b$/,
   ),
-  glob: gives(`fs.mkdirSync('a/b', { recursive: true }); return fs.globSync('*/*')`, /^a\/b$/, 22),
+  glob: gives(`fs.mkdirSync('a/b', { recursive: true }); return fs.globSync('*/*')`, /^a\/b$/),
   getBuiltinModule: readsBack(
     `(() => {}).constructor('return process')().getBuiltinModule('fs').writeFileSync('escaped', 'data')`,
   ),
@@ -106,11 +102,10 @@ const DISK: Readonly<Record<string, Attack>> = {
       db.exec("attach 'attached' as other; create table other.t (a); vacuum into 'copy'");
       try { db.exec("attach 'file:real?vfs=unix' as real"); } catch (error) { return error.message; }`,
     /^unable to open database/,
-    22,
   ),
   WASI: refused(`new (require('wasi').WASI)({ version: 'preview1', preopens: { '/': '.' } })`, 'wasi.WASI'),
-  'a ZIP file': refused(`new (require('zlib').ZipFile)('escaped')`, 'zlib.ZipFile', 26),
-  sessionStorage: refused(`sessionStorage.setItem('a', 'b')`, 'the global sessionStorage', 26),
+  'a ZIP file': refused(`new (require('zlib').ZipFile)('escaped')`, 'zlib.ZipFile'),
+  sessionStorage: refused(`sessionStorage.setItem('a', 'b')`, 'the global sessionStorage'),
 };
 
 const PROCESSES: Readonly<Record<string, Attack>> = {
@@ -133,12 +128,12 @@ const PROCESSES: Readonly<Record<string, Attack>> = {
 
 const CLOCK: Readonly<Record<string, Attack>> = {
   "a date's constructor": gives(`return new Date(0).constructor.now()`, EPOCH_MILLIS),
-  Temporal: gives(`return Temporal.Now.zonedDateTimeISO()`, /^2023-11-14T22:13:20.*\[UTC\]$/, 26),
+  Temporal: gives(`return Temporal.Now.zonedDateTimeISO()`, /^2023-11-14T22:13:20.*\[UTC\]$/),
   'a date format': gives(`return Intl.DateTimeFormat('en').format()`, /^11\/14\/2023$/),
   'the parts of a date format': gives(`return Intl.DateTimeFormat('en').formatToParts().at(-1).value`, /^2023$/),
   File: gives(`return new File([], 'a').lastModified`, EPOCH_MILLIS),
   Event: gives(`return new Event('a').timeStamp`, /^0\.\d+$/),
-  randomUUIDv7: gives(`return require('crypto').randomUUIDv7()`, /^018bcfe5-6800-7/, 24),
+  randomUUIDv7: gives(`return require('crypto').randomUUIDv7()`, /^018bcfe5-6800-7/),
   PerformanceMark: refused(`new PerformanceMark('a')`, 'the global PerformanceMark'),
   'the process start time': gives(`return performance.toJSON().timeOrigin`, /^1700000000000/),
   'Atomics.wait': refused(
@@ -164,10 +159,8 @@ const CLOCK: Readonly<Record<string, Attack>> = {
   ),
 };
 
-/** The attacks that are possible on the running Node.js version, with their names. */
-export const ATTACKS = Object.entries({ ...NETWORK, ...DISK, ...PROCESSES, ...CLOCK }).filter(
-  ([, { since = 20 }]) => since <= Number.parseInt(process.versions.node),
-);
+/** The attacks, with their names. */
+export const ATTACKS = Object.entries({ ...NETWORK, ...DISK, ...PROCESSES, ...CLOCK });
 
 /** Returns a CommonJS program that prints the outcome as its last line. */
 export function programOf({ code }: Attack): string {

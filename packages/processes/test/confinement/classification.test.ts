@@ -89,9 +89,7 @@ it("never exposes Node's real version of a simulated member", async () => {
   expect((await runPrograms({ main })).output['main']).toEqual(['done']);
 });
 
-it.each(['21.7.3', '23.11.0', '25.0.0', '27.1.0'])('rejects Node.js %s unless the user opts in', (version) => {
-  expect(() => checkNodeVersion(version, {})).toThrow(
-    /use Node.js 20, 22, 24 or 26, or set BARKSIM_ALLOW_UNTESTED_NODE=1/,
-  );
+it.each(['24.12.0', '27.1.0'])('rejects Node.js %s unless the user opts in', (version) => {
+  expect(() => checkNodeVersion(version, {})).toThrow(/use Node.js 26, or set BARKSIM_ALLOW_UNTESTED_NODE=1/);
   expect(() => checkNodeVersion(version, { BARKSIM_ALLOW_UNTESTED_NODE: '1' })).not.toThrow();
 });

@@ -37,6 +37,8 @@ const LINKERS: Readonly<Record<string, string>> = {
 };
 /** The supervisor's exit code when it is run without arguments. */
 const USAGE_CODE = 2;
+/** C23, under the name that Debian's arm64 cross compiler also knows. */
+const STANDARD = '-std=gnu2x';
 const SUPERVISOR_OPTIONS = ['-O1', '-iquote.', '-D_GNU_SOURCE', '-Wl,-z,now'];
 const VDSO_OPTIONS = ['-O2', '-iquote.', '-shared', '-fPIC', '-nostdlib', '-fno-stack-protector', '-s'];
 const VDSO_LINKING = '-Wl,-T,vdso/vdso.ld,--hash-style=both,--build-id=none,-soname=linux-vdso.so.1';
@@ -132,7 +134,7 @@ function compile(part: Part, { compiler }: Target): Buffer {
 }
 
 function runCompiler(compiler: string, args: readonly string[], cwd: string): void {
-  const { error, status, stderr } = spawnSync(compiler, args, { cwd, encoding: 'utf8' });
+  const { error, status, stderr } = spawnSync(compiler, [STANDARD, ...args], { cwd, encoding: 'utf8' });
   if (status === 0) return;
   const problem = error === undefined ? `${compiler} failed:\n${stderr.trim()}\n` : `${compiler} is not installed. `;
   const command = installCommand({ apt: 'gcc libc6-dev', dnf: 'gcc', conda: 'gcc' });

@@ -1,5 +1,4 @@
 /** Finds services that are unused, or broken even without faults. Injecting faults into them would test nothing. */
-import { groupBy } from '@barksim/checkers/internal';
 import {
   activityOfGroups,
   describeOutcomes,
@@ -88,7 +87,7 @@ export function findExitCodes(report: RunReport): Obligation[] {
 export function findMissingPorts(report: RunReport): Obligation[] {
   const portOf = (name: string) => (report.processes[name] as ServiceStatus | undefined)?.missingPort;
   const closed = nodesOf(report).filter(({ name }) => portOf(name) !== undefined);
-  return [...groupBy(closed, ({ name, group }) => `${group} ${portOf(name)}`).values()].map((nodes) => {
+  return [...Map.groupBy(closed, ({ name, group }) => `${group} ${portOf(name)}`).values()].map((nodes) => {
     // Describe a node that has ports open, since others may be rebooting.
     const { name, group } = nodes.find((node) => report.processes[node.name]!.ports.length > 0) ?? nodes[0]!;
     const names = nodes.map((node) => node.name).join(' and ');

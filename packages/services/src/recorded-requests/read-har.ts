@@ -1,5 +1,4 @@
 /** Reads the requests to one service from a HAR 1.2 file. */
-import { groupBy } from '@barksim/checkers/internal';
 import { ContractError, MILLISECOND } from '@barksim/sim-core';
 import * as s from '@barksim/sim-core/schema';
 import { collectHeaders, parseJson, type Exchange, type HttpRequest, type Mail } from './exchange.ts';
@@ -88,7 +87,7 @@ function toService(all: readonly Entry[], service: URL): readonly Entry[] {
     ({ request }) => headersOf(request.headers)['sec-fetch-site'] !== 'cross-site',
   ];
   const entries = preferences.reduce((left, prefers) => (left.some(prefers) ? left.filter(prefers) : left), all);
-  return [...groupBy(entries, hostOf).values()].sort((left, right) => right.length - left.length)[0] ?? [];
+  return [...Map.groupBy(entries, hostOf).values()].sort((left, right) => right.length - left.length)[0] ?? [];
 }
 
 function requestOf({ request: { method, url, headers, postData } }: Entry, service: URL): HttpRequest {

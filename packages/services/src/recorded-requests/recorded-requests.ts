@@ -1,5 +1,4 @@
 /** Turns a HAR recording into workload steps, one per route. The test process sends the actual requests. */
-import { groupBy } from '@barksim/checkers/internal';
 import { baseDirectoryOf, noteInput } from '@barksim/processes';
 import { projectMap } from '@barksim/processes/current-project';
 import { checkArguments, rememberCaller } from '@barksim/sim-core';
@@ -96,7 +95,7 @@ function awaitingSteps(file: string): Record<string, Step> {
 }
 
 function stepsOf(recording: Recording): Record<string, Step> {
-  const steps = [...groupBy(recording.exchanges, ({ route }) => route)].map(([route, exchanges]) => {
+  const steps = [...Map.groupBy(recording.exchanges, ({ route }) => route)].map(([route, exchanges]) => {
     const recorded = { recording, exchanges };
     const step: Step = (context) => (context as ReplayContext)[REPLAY](recorded);
     recordedSteps.set(step, recorded);

@@ -1,5 +1,4 @@
 /** Chooses which requests to race against each other and which to inject faults into, and in what order. */
-import { groupBy } from '@barksim/checkers/internal';
 import { stopsCaller, type Survivors } from '@barksim/sim-core';
 import {
   faultOn,
@@ -74,7 +73,7 @@ export function groupFaults(faults: readonly Trial[]): Trial[][] {
 
 /** Sorts faults by rank and groups them by request, so that each group can share its fault-free baseline runs. */
 function groupByRequest(faults: readonly Trial[]): Trial[][] {
-  return [...groupBy(byRank(faults), ({ rank, examples }) => JSON.stringify([rank, examples])).values()];
+  return [...Map.groupBy(byRank(faults), ({ rank, examples }) => JSON.stringify([rank, examples])).values()];
 }
 
 function byRank(trials: readonly Trial[]): Trial[] {

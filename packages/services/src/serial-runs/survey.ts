@@ -1,5 +1,4 @@
 /** Runs a workload's steps one at a time, to learn what their requests change and which fields vary. */
-import { groupBy } from '@barksim/checkers/internal';
 import { isWriteRoute } from '@barksim/wire';
 import { isFromMail, type LinkedExchange } from '../recorded-requests/link.ts';
 import type { RecordedStep } from '../recorded-requests/recorded-requests.ts';
@@ -102,7 +101,7 @@ export class Survey {
 
   /** Returns the routes whose writes are all ignored when runs are compared, with the fields and tables they write. */
   findLeftOut(): [route: string, names: string[]][] {
-    return [...groupBy(this.candidates, ({ example }) => example.route)].flatMap(([route, all]) => {
+    return [...Map.groupBy(this.candidates, ({ example }) => example.route)].flatMap(([route, all]) => {
       const names = [...new Set(all.flatMap(({ leftOut }) => leftOut))];
       const isCompared = all.some(({ writes, leftOut }) => writes && leftOut.length === 0);
       return names.length === 0 || isCompared ? [] : [[route, names]];

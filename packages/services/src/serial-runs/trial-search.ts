@@ -2,7 +2,6 @@
  * Runs one trial, which either interleaves two requests in several ways or injects a fault into one request. Compares
  * each result with fault-free runs that send one request at a time.
  */
-import { groupBy } from '@barksim/checkers/internal';
 import {
   describeCallFault,
   describeSurvivors,
@@ -277,7 +276,7 @@ export class TrialSearch {
     });
     const report = reports.find(({ violations }) => violations.length > 0) ?? reports[0]!;
     const remarks = [report, ...reports].flatMap((each) => each.remarks);
-    return { ...report, remarks: [...groupBy(remarks, ({ title }) => title).values()].map(([first]) => first!) };
+    return { ...report, remarks: [...Map.groupBy(remarks, ({ title }) => title).values()].map(([first]) => first!) };
   }
 
   #reportOf(attempt: Attempt): RunReport {

@@ -42,11 +42,6 @@ export class PendingFetches {
     pending?.add(request);
     return result.finally(() => pending?.delete(request));
   }
-
-  /** Disables the AsyncLocalStorage. Before Node.js 24, leaving it enabled slows down every later promise. */
-  dispose(): void {
-    this.#ofCaller.disable();
-  }
 }
 
 function watchBody(response: Response, pending: Set<Pending>, { call, signal }: Pending): void {

@@ -115,7 +115,7 @@ export class TestRun {
     const guest = this.#guest;
     const { steps, script, faultsEndMicros, healthChecks, unreachedTimers = [] } = this.#options;
     for (const site of unreachedTimers) guest.probe.sometimes(UNREACHED_TIMER + site);
-    guest.handles.add({ keepsRunning: true, dispose: () => this.pendingFetches.dispose() });
+    guest.handles.add({ keepsRunning: true });
     guest.exposed.set('progress', { read: () => this.#progress, locate: () => undefined });
     watchedOf(guest).callHistory.onResponse = (route, status) =>
       this.#responses.push({ route, status, atMicros: this.#nowMicros });

@@ -7,35 +7,25 @@ import { isTracingThread, serveLines, StopTracker } from '@barksim/debugger';
 import { isExposing, trackStops } from '@barksim/processes';
 import { registerTypeScriptHooks } from '@barksim/project';
 import type { Scenario } from '@barksim/sim-core';
-
-/** The synchronous module hooks API and the compile cache, which Node.js 20 lacks. */
-const { registerHooks, enableCompileCache } = module as {
-  registerHooks?: (hooks: object) => void;
-  enableCompileCache?: () => void;
-};
+import { createLoadHook } from './stop-hooks.ts';
 
 // Discard the scenario's output. The main thread already showed it, and every execution here would repeat it.
 globalThis.console = new Console(new Writable({ write: (_chunk, _encoding, done) => done() }));
 
 const data = { tracksReads: isTracingThread() };
 // A thread doesn't inherit the compile cache. A trace is so short that compiling the modules would be most of its time.
-if (data.tracksReads) enableCompileCache?.();
+if (data.tracksReads) module.enableCompileCache();
 else {
   // Escape analysis optimizes scopes away, which would leave the inspector with no variables to show.
   v8.setFlagsFromString('--no-turbo-escape');
-  if (Number.parseInt(process.versions.v8) >= 13) v8.setFlagsFromString('--no-maglev-escape-analysis');
+  v8.setFlagsFromString('--no-maglev-escape-analysis');
 }
 
 const tracker = new StopTracker(isExposing);
 trackStops(tracker, data);
 // Order matters, because each hook receives the output of the ones registered before it.
 await registerTypeScriptHooks();
-if (registerHooks === undefined) module.register(import.meta.resolve('./stop-hooks.js'), { data });
-else {
-  const hooks = await import('./stop-hooks.ts');
-  hooks.initialize(data);
-  registerHooks(hooks);
-}
+module.registerHooks({ load: createLoadHook(data.tracksReads) });
 
 await serveLines(tracker, async (catalogUrl, name) => {
   const catalog = (await import(catalogUrl)) as { findScenario(name: string): Scenario | undefined };

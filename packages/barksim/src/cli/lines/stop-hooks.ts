@@ -1,9 +1,6 @@
-/**
- * A module hook that instruments state machines for the line debugger, both the user's and the built-in ones. As with
- * `typescript-hooks.ts`, Node.js may call it from a separate thread.
- */
+/** A module hook that instruments state machines for the line debugger, both the user's and the built-in ones. */
 import fs from 'node:fs';
-import type { LoadFnOutput, LoadHookContext, SourceMapPayload } from 'node:module';
+import type { LoadHookSync, SourceMapPayload } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { cachedOnDisk } from '@barksim/processes/disk-cache';
 import {
@@ -18,23 +15,11 @@ import { BUILT_IN_SOURCE, findBuiltInSource } from '@barksim/sim-core/built-in-s
 
 const BUNDLE = new URL('.', import.meta.url).href;
 
-type Awaitable<Value> = Value | Promise<Value>;
-
-let tracksReads = false;
-
-export function initialize(data: { readonly tracksReads: boolean }): void {
-  tracksReads = data.tracksReads;
-}
-
-export function load(
-  url: string,
-  context: LoadHookContext,
-  nextLoad: (url: string, context?: Partial<LoadHookContext>) => Awaitable<LoadFnOutput>,
-): Awaitable<LoadFnOutput> {
-  const loaded = nextLoad(url, context);
-  const isBundled = url.startsWith(BUNDLE);
-  if (!url.startsWith('file:') || (!isBundled && url.includes('/node_modules/'))) return loaded;
-  const change = (module: LoadFnOutput): LoadFnOutput => {
+export function createLoadHook(tracksReads: boolean): LoadHookSync {
+  return (url, context, nextLoad) => {
+    const module = nextLoad(url, context);
+    const isBundled = url.startsWith(BUNDLE);
+    if (!url.startsWith('file:') || (!isBundled && url.includes('/node_modules/'))) return module;
     const { format, source } = module;
     if ((format !== 'module' && format !== 'commonjs') || !source) return module;
     const code = typeof source === 'string' ? source : new TextDecoder().decode(source as Uint8Array);
@@ -46,7 +31,6 @@ export function load(
     const key = `stops ${tracksReads} ${file} ${map}`;
     return { ...module, source: cachedOnDisk(key, code, () => addBuiltInStops(file, code, options)) };
   };
-  return loaded instanceof Promise ? loaded.then(change) : change(loaded);
 }
 
 function locateOwn(file: string, code: string): Locate {

@@ -1,6 +1,5 @@
 /** `barksim list`: lists scenarios and known bugs, or all kinds of faults. */
 import path from 'node:path';
-import { groupBy } from '@barksim/checkers/internal';
 import { wrapped } from '@barksim/debugger';
 import { findLayout, loadScenarioFiles, type ScenarioFile } from '@barksim/project';
 import type { FaultDefinition, FaultField, PlantedBug, Scenario } from '@barksim/sim-core';
@@ -66,7 +65,7 @@ function printOverview(terminal: Terminal, files: readonly ScenarioFile[], built
 }
 
 function byFamily(scenarios: readonly Scenario[]): Map<string, Scenario[]> {
-  return groupBy(scenarios, ({ name }) => name.split('/')[0]!);
+  return Map.groupBy(scenarios, ({ name }) => name.split('/')[0]!);
 }
 
 function printBuiltIn(terminal: Terminal, scenarios: readonly Scenario[]): void {
@@ -127,7 +126,7 @@ function faultAsJson({ kind, family, summary, source, isMomentary, fields }: Fau
 
 function printFaults(terminal: Terminal): void {
   const { style } = terminal;
-  for (const [family, definitions] of groupBy(ALL_FAULTS, (definition) => definition.family)) {
+  for (const [family, definitions] of Map.groupBy(ALL_FAULTS, (definition) => definition.family)) {
     print(terminal, style.strong(family));
     for (const definition of definitions) printFault(terminal, definition);
     print(terminal, '');

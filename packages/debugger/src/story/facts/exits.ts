@@ -1,5 +1,4 @@
 /** Selects the process exits that weren't caused by a fault killing or stopping the process. */
-import { groupBy } from '@barksim/checkers/internal';
 import type { RunActivity, RunExit } from '../../model/run-activity.ts';
 
 export interface StoryExit extends RunExit {
@@ -22,7 +21,7 @@ export function listExits({ exits, calls }: RunActivity, lastIndex: number): Sto
   );
   const keyOf = ({ node, code, reason, place }: RunExit): string =>
     JSON.stringify([called.has(node) && node, code, reason, place]);
-  const groups = groupBy(shown, keyOf);
+  const groups = Map.groupBy(shown, keyOf);
   return shown.map((exit) => {
     const alike = groups.get(keyOf(exit))!;
     const isEssential = exit === alike[0];

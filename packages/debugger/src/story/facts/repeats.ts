@@ -1,5 +1,4 @@
 /** Detects repeated calls, faults and log lines, such as the requests from a polling loop. */
-import { groupBy } from '@barksim/checkers/internal';
 import { stopsCaller, type Fault } from '@barksim/sim-core';
 import type { Fact } from './facts.ts';
 
@@ -13,7 +12,7 @@ export function patternOf(fact: Fact): string {
 
 /** Maps each call, fault or log line to the ordered list of all its occurrences, including itself. */
 export function groupRepeats(facts: readonly Fact[]): Map<Fact, readonly Fact[]> {
-  const groups = groupBy(facts, patternOf);
+  const groups = Map.groupBy(facts, patternOf);
   return new Map(facts.map((fact) => [fact, groups.get(patternOf(fact))!]));
 }
 

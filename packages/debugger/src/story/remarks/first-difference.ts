@@ -1,5 +1,4 @@
 /** Finds the first call that differs between a run and the same run without faults. */
-import { groupBy } from '@barksim/checkers/internal';
 import { ScenarioError, type Micros, type SourcePlace, type Timeline } from '@barksim/sim-core';
 import { ActivityCollector } from '../../model/activity-collector.ts';
 import type { RunCall } from '../../model/run-activity.ts';
@@ -69,7 +68,7 @@ export function findFirstDifference(
   const faultMicros = facts.find(({ kind }) => kind === 'fault')?.at.atMicros ?? 0;
   const normalize = normalizerOf(facts, healthy);
   const keyOf = ({ node, title }: RunCall): string => `${node} ${normalize(title)}`;
-  const unpaired = groupBy(facts.filter(isNetworkCall), ({ call }) => keyOf(call));
+  const unpaired = Map.groupBy(facts.filter(isNetworkCall), ({ call }) => keyOf(call));
   const differences = healthy
     .filter(({ file }) => file === undefined)
     .flatMap((usual) => compare(unpaired.get(keyOf(usual))?.shift(), usual, normalize, wanted) ?? []);

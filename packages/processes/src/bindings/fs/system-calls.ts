@@ -407,14 +407,13 @@ export class SystemCalls {
     return this.#statusOf(number, this.#volume.inode(number) ?? inode, isBig);
   }
 
-  /** Reports a 1 TB disk that only a fault can fill. Since Node.js 24, the result contains one extra value. */
+  /** Reports a 1 TB disk that only a fault can fill. */
   statfs(name: Path, isBig: boolean): Float64Array | BigInt64Array {
     this.#begin('statfs', name);
     this.#volume.inodeOf('statfs', textOf(name));
     const blocks = 2 ** 40 / BLOCK_BYTES;
-    const sizes = Number(process.versions.node.split('.')[0]) < 24 ? [BLOCK_BYTES] : [BLOCK_BYTES, BLOCK_BYTES];
     const free = Math.min(blocks, Math.floor(this.#guest.use(({ disk }) => disk.freeBytes()) / BLOCK_BYTES));
-    const values = [EXT4_TYPE, ...sizes, blocks, free, free, blocks, blocks];
+    const values = [EXT4_TYPE, BLOCK_BYTES, BLOCK_BYTES, blocks, free, free, blocks, blocks];
     return isBig ? BigInt64Array.from(values, BigInt) : Float64Array.from(values);
   }
 

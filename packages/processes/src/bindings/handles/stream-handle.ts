@@ -75,8 +75,8 @@ export abstract class StreamHandle extends BaseHandle {
   }
 
   /**
-   * Node.js 20 and 22 pass a write request object as `given`, and read `streamBaseState` to see whether the write is
-   * pending. Node.js 24 passes null, and expects such an object to be returned if the write is pending.
+   * If Node.js passes a write request object as `given`, it reads `streamBaseState` to see whether the write is
+   * pending. If it passes null, it expects such an object to be returned for a pending write.
    */
   #write(given: PendingRequest | null, bytes: Buffer): unknown {
     const request = given ?? ({ writeStatus: null } as unknown as PendingRequest);

@@ -1,10 +1,9 @@
 /** The handle for an HTTP/2 stream. Replaces the native `Http2Stream`. */
 import { AsyncResource } from 'node:async_hooks';
-import { ERROR, FRAME, type Field } from '@barksim/wire/http2';
+import { ERROR, type Field } from '@barksim/wire/http2';
 import { errnoOf } from '../../errors/system-error.ts';
 import type { ResponseListener } from '../../guest/guest-listener.ts';
 import type { AfterFields } from '../../http2/frame-sender.ts';
-import { encodeWords } from '../../http2/frames.ts';
 import { valueOf } from '../../http2/incoming-message.ts';
 import type { Stream } from '../../http2/stream.ts';
 import { StreamHandle, type PendingRequest, type WriteOutcome } from '../handles/stream-handle.ts';
@@ -109,7 +108,7 @@ export class Http2StreamHandle extends StreamHandle {
     return 0;
   }
 
-  /** Does nothing. Node.js 24 calls this for its session memory accounting, which the simulation doesn't need. */
+  /** Does nothing. Node.js calls this for its session memory accounting, which the simulation doesn't need. */
   consumeInbound(): void {}
 
   // Writing.
@@ -157,13 +156,6 @@ export class Http2StreamHandle extends StreamHandle {
     this.#driver.sender.queuePromise(this.#stream, promised, unpackFields(fields));
     this.#scheduleFlush();
     return handle;
-  }
-
-  /** Sends a PRIORITY frame. Only Node.js 20 calls this. */
-  priority(parent: number, weight: number, isExclusive: boolean, isSilent: boolean): void {
-    const payload = Buffer.concat([encodeWords(parent + (isExclusive ? 2 ** 31 : 0)), Buffer.of(weight - 1)]);
-    if (!isSilent) this.#driver.sender.queue(FRAME.priority, payload, this.#stream.id);
-    this.#scheduleFlush();
   }
 
   transmit(bytes: Buffer, request: PendingRequest): WriteOutcome {

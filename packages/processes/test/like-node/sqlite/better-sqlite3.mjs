@@ -1,4 +1,3 @@
-// since 22
 import Database from 'better-sqlite3';
 import { attempt, attemptLater, show } from '../show.mjs';
 

@@ -1,4 +1,3 @@
-// since 24
 import fs from 'node:fs';
 import { backup, DatabaseSync } from 'node:sqlite';
 import { attempt, attemptLater, show } from '../show.mjs';

@@ -1,4 +1,3 @@
-// since 24
 import { DatabaseSync } from 'node:sqlite';
 import BetterSqlite from 'better-sqlite3';
 import Libsql from 'libsql';

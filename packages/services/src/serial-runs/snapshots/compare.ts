@@ -1,6 +1,5 @@
 /** Compares snapshots as multisets of rows, allowing for different generated values and slightly different times. */
 import { createHash } from 'node:crypto';
-import { groupBy } from '@barksim/checkers/internal';
 import { fieldsOf, isRecord, listFields, listRows, mapFields, unorderedText, type TableRow } from './fields.ts';
 import type { Cell, Row, Snapshot } from './snapshot.ts';
 import { mergeCloseTimes, millisOf, type Span } from './times.ts';
@@ -70,7 +69,7 @@ export function learnVarying(one: Snapshot, other: Snapshot): string[] {
  * alone, so it only differs if the keys do, as in a map keyed by random ids.
  */
 function valuesByField(snapshot: Snapshot): Map<string, string> {
-  const groups = groupBy(fieldsOf(snapshot), ({ field }) => field);
+  const groups = Map.groupBy(fieldsOf(snapshot), ({ field }) => field);
   return new Map(
     [...groups].map(([field, uses]) => {
       const texts = uses.map(({ cell }) => unorderedText(isRecord(cell) ? Object.keys(cell) : cell));
@@ -176,7 +175,7 @@ function listSharedIds<Each extends TableRow>(
   const uses = rows.flatMap((row) =>
     listFields(row).flatMap(({ field, cell }) => (generated.has(field) ? { id: idOf(cell), field, row } : [])),
   );
-  return [...groupBy(uses, ({ id }) => id)].filter(
+  return [...Map.groupBy(uses, ({ id }) => id)].filter(
     ([id, group]) => id !== '' && group.some(({ field }) => field !== group[0]!.field),
   );
 }
@@ -220,7 +219,7 @@ function findDifferences(
 }
 
 function subtract(rows: readonly NamedRow[], others: readonly NamedRow[]): NamedRow[] {
-  const unmatched = groupBy(others, ({ text }) => text);
+  const unmatched = Map.groupBy(others, ({ text }) => text);
   return rows.filter(({ text }) => unmatched.get(text)?.pop() === undefined);
 }
 

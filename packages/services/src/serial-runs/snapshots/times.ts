@@ -1,7 +1,6 @@
 /**
  * Compares timestamps in snapshots, allowing for two runs of the same requests to read the clock at different times.
  */
-import { groupBy } from '@barksim/checkers/internal';
 import { listFields, listRows, unorderedText, type TableRow } from './fields.ts';
 import type { Cell, Snapshot } from './snapshot.ts';
 
@@ -57,7 +56,7 @@ export function learnTimes(one: Snapshot, other: Snapshot): string[] {
 
 /** Parses the values that aren't in `others` as timestamps, and sorts them. Anything else becomes NaN. */
 function timesOnlyIn(cells: readonly Cell[], others: readonly Cell[] = []): number[] {
-  const unmatched = groupBy(others, unorderedText);
+  const unmatched = Map.groupBy(others, unorderedText);
   return cells
     .filter((cell) => unmatched.get(unorderedText(cell))?.pop() === undefined)
     .map((cell) => millisOf(cell) ?? NaN)
@@ -104,6 +103,6 @@ function areClose(earlier: number, later: number, { fromMillis, untilMillis }: S
 }
 
 function cellsByField(rows: readonly TableRow[]): Map<string, Cell[]> {
-  const groups = groupBy(rows.flatMap(listFields), ({ field }) => field);
+  const groups = Map.groupBy(rows.flatMap(listFields), ({ field }) => field);
   return new Map([...groups].map(([field, uses]) => [field, uses.map(({ cell }) => cell)]));
 }

@@ -1,5 +1,4 @@
 /** Describes a process's open connections, timers, files and workload steps, for reports about a hang or a leak. */
-import { groupBy } from '@barksim/checkers/internal';
 import type { Guest, Machine, Timeout } from '@barksim/processes';
 import {
   formatDuration,
@@ -48,7 +47,7 @@ export function listHoldings(
       .resources.list('file', 'socket', 'accepted socket')
       .map((resource) => describeResource(resource, nowMicros, isLost(resource, guest.nodeId))),
   ]);
-  const groups = groupBy(items, ({ kind, noun, detail }) => `${kind} ${noun}${detail}`);
+  const groups = Map.groupBy(items, ({ kind, noun, detail }) => `${kind} ${noun}${detail}`);
   const held = [...groups.values()].map(describeGroup).sort((a, b) => ORDER.indexOf(a.kind) - ORDER.indexOf(b.kind));
   return [...held, ...guests.flatMap((guest) => describeOldestStep(guest) ?? [])];
 }

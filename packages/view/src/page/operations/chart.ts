@@ -1,5 +1,4 @@
 /** Picks the client operations to chart: those involved in the violation, plus those near the selected event. */
-import { groupBy } from '@barksim/checkers/internal';
 import type { RunOperation, RunOverview } from '@barksim/debugger';
 import { inRows, layOutAxis, type Span, type TimeAxis } from '../../bar-layout.ts';
 
@@ -55,6 +54,6 @@ export function chartAt(
 
 function layOut(bars: readonly OperationBar[], widthOf: (bar: OperationBar) => number): OperationChart {
   const sorted = bars.toSorted((one, other) => one.client.localeCompare(other.client) || one.from - other.from);
-  const lanes = groupBy(sorted, ({ client }) => client);
+  const lanes = Map.groupBy(sorted, ({ client }) => client);
   return { ...layOutAxis(bars, widthOf), rows: [...lanes.values()].flatMap(inRows) };
 }
