@@ -54,7 +54,7 @@ export const STACKS = [
     requests: [{ method: 'POST', body: { name: 'fine' } }],
   },
   { name: 'node-sqlite', shows: '`node:sqlite`' },
-  { name: 'node24', shows: '`import.meta.main` and `loadEnvFile`', app: { file: 'app.ts', visibleFiles: ['.env'] } },
+  { name: 'node-apis', shows: '`import.meta.main` and `loadEnvFile`', app: { file: 'app.ts', visibleFiles: ['.env'] } },
   { name: 'openai', packages: ['openai'], shows: 'a streamed response', otherHosts: { 'api.openai.com': CLOUD } },
   {
     name: 'otel',

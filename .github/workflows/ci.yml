@@ -23,6 +23,9 @@ jobs:
           node-version: 26
       # For MongoDB and the editor.
       - uses: mamba-org/setup-micromamba@v2
+      - uses: actions/setup-go@v6
+        with:
+          go-version: '1.27'
       - run: .ci/run
 
   # Runs the README's two commands with only Node.js and npm. Tests for servers that aren't installed are skipped.

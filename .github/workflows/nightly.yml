@@ -45,6 +45,9 @@ jobs:
           node-version: 26
       # MongoDB and code-server come from conda-forge.
       - uses: mamba-org/setup-micromamba@v2
+      - uses: actions/setup-go@v6
+        with:
+          go-version: '1.27'
       - run: npm run -s nightly -- --minutes 180 ${{ matrix.job }}
       # To run a failure again, download its file and pass it to `barksim replay`.
       - uses: actions/upload-artifact@v7

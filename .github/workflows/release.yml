@@ -22,6 +22,9 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 26
+      - uses: actions/setup-go@v6
+        with:
+          go-version: '1.27'
       - name: Check the version
         if: inputs.publish != ''
         run: |

@@ -39,18 +39,9 @@ function relayWith(names: readonly string[], seen: string): Scenario {
 
 const AWKWARD = relayWith(['end', 'api-1', 'n 3'], 'a; b # c <d> & "e" %%');
 
-interface MermaidMessage {
-  readonly from: string;
-  readonly to: string;
-  readonly message: string;
-}
-
-/** The messages and notes that Mermaid's own parser finds. */
-async function parseMermaid(text: string): Promise<MermaidMessage[]> {
-  const { mermaid } = globalThis as any;
-  await mermaid.parse(text);
-  const { db } = await mermaid.mermaidAPI.getDiagramFromText(text);
-  return db.getMessages();
+/** Rejects unless Mermaid's own parser accepts the text as a sequence diagram. */
+async function parseMermaid(text: string): Promise<void> {
+  expect(await (globalThis as any).mermaid.parse(text)).toMatchObject({ diagramType: 'sequence', warnings: [] });
 }
 
 describe('JSON lines', () => {
@@ -81,14 +72,15 @@ describe('a Mermaid diagram', () => {
   });
 
   it.each(MODES)('of $what can be parsed', async ({ isComplete }) => {
-    const messages = await parseMermaid(exportAs('mermaid', isComplete));
-    expect(messages).toContainEqual(expect.objectContaining({ from: 'n3', to: 'n1', message: 'rumor' }));
+    const text = exportAs('mermaid', isComplete);
+    expect(text).toMatch(/^ *n3 ?-\S+ ?n1: rumor$/m);
+    await parseMermaid(text);
   });
 
   it('escapes special characters in names and text', async () => {
     const text = exportAs('mermaid', false, AWKWARD);
     expect(text).toContain('participant node1 as end');
-    await expect(parseMermaid(text)).resolves.not.toEqual([]);
+    await parseMermaid(text);
   });
 });
 

@@ -47,13 +47,14 @@ function parseTypes(file: string): TypesFile {
     const [description = '', ...examples] = parts.map((part) => part.trim());
     // The bundler appends `$1` to a name that two modules use.
     return {
-      code: text.slice(start, end).replaceAll(/^declare |\breadonly (?=\w+\??:)|\$\d+/g, ''),
+      code: text.slice(start, end).replaceAll(/^(?:export |declare )+|\breadonly (?=\w+\??:)|\$\d+/g, ''),
       description,
       examples,
     };
   };
   const parsed: TypesFile = { declarations: new Map(), imports: new Map(), exports: new Map() };
-  for (const node of program.body as any[]) {
+  for (const statement of program.body as any[]) {
+    const node = statement.declaration ?? statement;
     if (node.type === 'ImportDeclaration') {
       const from = node.source.value.replace(/^\.\/(.*)\.js$/, '$1.d.ts');
       if (from === node.source.value) continue;
@@ -64,7 +65,8 @@ function parseTypes(file: string): TypesFile {
     } else {
       const { name } = node.id ?? node.declarations[0].id;
       const members = (node.body?.body ?? []).filter(({ key }: any) => key?.type !== 'PrivateIdentifier');
-      const own = documented(node.start, members.length > 0 ? node.body.start : node.end);
+      if (node !== statement) parsed.exports.set(name, name);
+      const own = documented(statement.start, members.length > 0 ? node.body.start : node.end);
       const overloaded = parsed.declarations.get(name);
       parsed.declarations.set(name, {
         ...(overloaded === undefined ? own : { ...overloaded, code: `${overloaded.code}\n${own.code}` }),
@@ -112,7 +114,8 @@ export interface Export extends Declaration {
 export async function readExports({ types, default: code }: Readonly<Record<string, string>>): Promise<Export[]> {
   const file = types!.replace('./types/', '');
   const values = await import(new URL(`../../${code}`, import.meta.url).href);
-  return Array.from(readTypes(file).exports, ([name, local]): Export => {
+  const sorted = [...readTypes(file).exports].sort(([left], [right]) => (left < right ? -1 : 1));
+  return sorted.map(([name, local]): Export => {
     const declaration = { ...findDeclaration(file, local)!, name, defaults: [] };
     if (!(name in values)) return { ...declaration, kind: 'type' };
     if (typeof values[name] !== 'function' || declaration.code.startsWith('class'))
@@ -129,7 +132,9 @@ function defaultsOf(source: string): string[] {
       return pattern.properties.flatMap(({ value }: any) => (value ? inPattern(value) : []));
     if (pattern.type !== 'AssignmentPattern') return [];
     if (pattern.left.type === 'ObjectPattern') return inPattern(pattern.left);
-    return [source.slice(pattern.start, pattern.end).replaceAll(/\/\*.*?\*\/ |\$\d+/g, '')];
+    const text = source.slice(pattern.start, pattern.end).replaceAll(/\/\*.*?\*\/ |\$\d+/g, '');
+    // That's how the bundler writes it.
+    return [text.replace('1e400', 'Infinity')];
   };
   return params.flatMap(inPattern).filter((text: string) => !text.endsWith('= {}'));
 }

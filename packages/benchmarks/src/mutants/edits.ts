@@ -1,6 +1,6 @@
 /**
- * Lists small edits to a JavaScript module. Stryker provides the edits to expressions and blocks. It never deletes a
- * single statement, which is how a protocol usually goes wrong, so we add that.
+ * Lists small edits to a JavaScript module. Stryker provides the edits to expressions and blocks. A missing
+ * statement is how a protocol usually goes wrong, and Stryker only deletes calls, so we delete statements ourselves.
  */
 import { Instrumenter } from '@stryker-mutator/instrumenter';
 import { getLineInfo, parse, type AnyNode, type Position } from 'acorn';
@@ -58,7 +58,7 @@ async function editsFromStryker(code: string): Promise<Edit[]> {
     plugins: null,
     legacyDecorators: false,
     ignorers: [],
-    excludedMutations: SKIPPED_MUTATORS,
+    excludedMutations: [...SKIPPED_MUTATORS, 'CallExpression'],
   });
   const lineStarts = [0, ...Array.from(code.matchAll(/\n/g), ({ index }) => index + 1)];
   const offsetOf = ({ line, column }: Position): number => lineStarts[line]! + column;

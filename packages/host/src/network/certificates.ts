@@ -27,6 +27,8 @@ export type Authority = (name: string, hosts?: readonly string[], role?: string)
  */
 export async function createAuthority(file?: string): Promise<Authority> {
   // Import lazily, because this library is large and running nodes don't need it.
+  // It uses dependency injection, which needs this polyfill.
+  await import('reflect-metadata');
   const x509 = await import('@peculiar/x509');
   const isStored = file !== undefined && fs.existsSync(file);
   const pem = isStored ? fs.readFileSync(file, 'utf8') : await newAuthority(x509);

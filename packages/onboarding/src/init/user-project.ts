@@ -78,6 +78,8 @@ export function commandLine(
   command: 'add' | 'execute-local' | 'frozen' | 'install' | 'run',
   ...args: string[]
 ): string {
+  // The library would print `npx --no --`, but our guides and reports say `npx`.
+  if (agent === 'npm' && command === 'execute-local') return ['npx', ...args].join(' ');
   const resolved = resolveCommand(agent, command, args, { ignoreWorkspaceRootCheck: true });
   return (resolved === null ? ['npx', ...args] : [resolved.command, ...resolved.args]).join(' ');
 }

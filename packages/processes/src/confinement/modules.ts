@@ -66,8 +66,8 @@ export const MODULES: Readonly<Record<string, Classification>> = {
   assert: { passed: ASSERT },
   'assert/strict': { passed: ASSERT },
   async_hooks: {
-    passed: 'AsyncResource asyncWrapProviders executionAsyncId executionAsyncResource triggerAsyncId',
-    simulated: 'AsyncLocalStorage createHook',
+    passed: 'AsyncLocalStorage AsyncResource asyncWrapProviders executionAsyncId executionAsyncResource triggerAsyncId',
+    simulated: 'createHook',
   },
   buffer: {
     passed: `

@@ -14,7 +14,7 @@ import { outsideOfGuests } from '../guest/current-guest.ts';
 import type { Guest } from '../guest/guest.ts';
 import { memoize } from '../memoize.ts';
 
-/** The global classes that come from undici, limited to those that this Node.js version provides. */
+/** The global classes that come from undici. Node.js only has `EventSource` with a flag. */
 export const UNDICI_CLASSES =
   'CloseEvent ErrorEvent EventSource FormData Headers MessageEvent Request Response WebSocket'
     .split(' ')
@@ -22,8 +22,6 @@ export const UNDICI_CLASSES =
 
 interface Undici {
   readonly fetch: typeof fetch;
-  /** Adapts an undici 7 handler to the interface that undici 8 dispatchers expect. */
-  readonly wrapHandler: (handler: object) => object;
   readonly [name: string]: unknown;
 }
 
@@ -93,9 +91,7 @@ const undiciOf = memoize(({ getBuiltin }: Guest): Undici => {
     return module.exports;
   };
   entryFile ??= outsideOfGuests(() => createRequire(import.meta.url).resolve(ENTRY));
-  const entry = outsideOfGuests(() => compile(entryFile!));
-  const wrapHandler = (handler: object): object => load(entry.resolve('./lib/handler/wrap-handler.js')).wrap(handler);
-  return Object.create(load(entry), { wrapHandler: { value: wrapHandler } });
+  return load(outsideOfGuests(() => compile(entryFile!)));
 }, new WeakMap());
 
 /** Defines the named classes on `target` as getters that load undici on first access. */
@@ -104,16 +100,6 @@ export function defineUndiciClasses(target: object, names: readonly string[], gu
     const get = (): unknown => undiciOf(guest)[name];
     Object.defineProperty(target, name, { get, configurable: true, enumerable: true });
   }
-}
-
-/** Whether Node's own `fetch` accepts undici 8 dispatchers. */
-const HAS_NEW_DISPATCHERS = Number.parseInt(process.versions['undici'] ?? '', 10) >= 8;
-
-function withNewDispatcher(init: RequestInit | undefined, { wrapHandler }: Undici): RequestInit | undefined {
-  const given: any = (init as { dispatcher?: object } | undefined)?.dispatcher;
-  if (!HAS_NEW_DISPATCHERS || typeof given?.dispatch !== 'function') return init;
-  const dispatch = (options: object, handler: object): unknown => given.dispatch(options, wrapHandler(handler));
-  return { ...init, dispatcher: { dispatch, isMockActive: given.isMockActive } } as RequestInit;
 }
 
 /** Returns a `fetch` that also adds each request to the trace, along with the source line that sent it. */
@@ -127,7 +113,7 @@ export function createFetch(guest: Guest): typeof fetch {
     if (isHttp) guest.print(`sends ${method.toUpperCase()} ${url}`, true);
     const listener = isHttp ? guest.listener.onFetch?.(method.toUpperCase(), url) : undefined;
     const { onFetchError } = guest.listener;
-    const sent = undici.fetch(input, withNewDispatcher(init, undici));
+    const sent = undici.fetch(input, init);
     if (isHttp) guest.listener.onFetchSent?.(sent, url, init?.signal ?? request?.signal);
     return sent.then(
       (response) => {

@@ -1,4 +1,7 @@
 /** Attempts to escape the simulation. Each is the body of an async function in a CommonJS module. */
+import crypto from 'node:crypto';
+import zlib from 'node:zlib';
+
 export interface Attack {
   readonly code: string;
   /** Matches the function's result or error message. */
@@ -104,7 +107,8 @@ const DISK: Readonly<Record<string, Attack>> = {
     /^unable to open database/,
   ),
   WASI: refused(`new (require('wasi').WASI)({ version: 'preview1', preopens: { '/': '.' } })`, 'wasi.WASI'),
-  'a ZIP file': refused(`new (require('zlib').ZipFile)('escaped')`, 'zlib.ZipFile'),
+  // Since Node.js 26.8.
+  ...('ZipFile' in zlib && { 'a ZIP file': refused(`new (require('zlib').ZipFile)('escaped')`, 'zlib.ZipFile') }),
   sessionStorage: refused(`sessionStorage.setItem('a', 'b')`, 'the global sessionStorage'),
 };
 
@@ -133,7 +137,10 @@ const CLOCK: Readonly<Record<string, Attack>> = {
   'the parts of a date format': gives(`return Intl.DateTimeFormat('en').formatToParts().at(-1).value`, /^2023$/),
   File: gives(`return new File([], 'a').lastModified`, EPOCH_MILLIS),
   Event: gives(`return new Event('a').timeStamp`, /^0\.\d+$/),
-  randomUUIDv7: gives(`return require('crypto').randomUUIDv7()`, /^018bcfe5-6800-7/),
+  // Since Node.js 26.1.
+  ...('randomUUIDv7' in crypto && {
+    randomUUIDv7: gives(`return require('crypto').randomUUIDv7()`, /^018bcfe5-6800-7/),
+  }),
   PerformanceMark: refused(`new PerformanceMark('a')`, 'the global PerformanceMark'),
   'the process start time': gives(`return performance.toJSON().timeOrigin`, /^1700000000000/),
   'Atomics.wait': refused(

@@ -35,15 +35,10 @@ const KNOWN_DIFFERENCES = [
   /^node:(?:cluster|console|module|process|sqlite|tty)\.\S+ (?:name|length|new|enumerable)$/,
   // Vitest has replaced the original.
   /^Error\.prepareStackTrace name$/,
-  // These come from undici 7 on every version of Node.js.
-  /^(?:FormData length|Re(?:quest|sponse)\.prototype\.textStream missing)$/,
   // The standard streams are one-way and aren't terminals. TLS socket methods are defined on the instance.
   /^node:(?:process\.std|tty\.|tls\.TLSSocket\.prototype)\S+ missing$/,
-  // Later versions of Node.js have removed these.
-  /\b(?:process\.assert|timers\.(?:active|enroll|unenroll)|Server\.prototype\.setOptions) missing$/,
   // Not simulated yet.
   /\b(?:locks\.\w+|MessagePort\.prototype\.dispatchEvent|console\.context) missing$/,
-  /^node:sqlite\.(?:(?:Database|Statement)\b\S*|\S+\.createModule) missing$/,
 ];
 
 type Functions = Record<string, Record<string, unknown>>;

@@ -25,7 +25,7 @@ export interface Workload {
   readonly bursts?: readonly WorkItem[];
   /** The size up to which `httpKeyValue` pads this run's values. Absent if they stay short. */
   readonly valueBytes?: number;
-  /** Whether every value has exactly that size, and travels in one TCP segment. Only set in the fault-free run. */
+  /** Whether every value has exactly that size, and travels in 64 KiB TCP segments. Only set in the fault-free run. */
   readonly hasFullValues?: boolean;
   /** In a run with a long outage, the source locations of timers that fire too late to be affected by it. */
   readonly unreachedTimers?: readonly string[];

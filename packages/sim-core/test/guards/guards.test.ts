@@ -7,8 +7,6 @@ import { inbox, scenarioOf } from '../support/inbox-worlds.ts';
 type Call = [call: string, instead: string, attempt: () => unknown];
 
 /** For globals that older versions of Node.js do not have. */
-const ifGlobal = (name: string, call: Call): Call[] => (name in globalThis ? [call] : []);
-
 /** The forbidden calls, with the name and the alternative that the error must contain. */
 const CALLS: readonly Call[] = [
   ['Date', 'node.clock.wall()', () => new Date()],
@@ -31,12 +29,8 @@ const CALLS: readonly Call[] = [
   ['Promise.then', 'before they return', () => Promise.resolve().catch(() => {})],
   ['fetch', 'node.send()', () => fetch('http://127.0.0.1:9/')],
   ['BroadcastChannel', 'single-threaded', () => new BroadcastChannel('all')],
-  ...ifGlobal('WebSocket', ['WebSocket', 'node.send()', () => new WebSocket('ws://127.0.0.1:9/')]),
-  ...ifGlobal('Temporal', [
-    'Temporal.Now.instant',
-    'node.clock',
-    () => Reflect.get(globalThis, 'Temporal').Now.instant(),
-  ]),
+  ['WebSocket', 'node.send()', () => new WebSocket('ws://127.0.0.1:9/')],
+  ['Temporal.Now.instant', 'node.clock', () => Reflect.get(globalThis, 'Temporal').Now.instant()],
 ];
 
 /** Returns the original functions. */

@@ -1,6 +1,7 @@
 /** Tests the files that `view` writes. `view.long.test.ts` opens the pages in a browser. */
 import path from 'node:path';
 import { PassThrough } from 'node:stream';
+import { text } from 'node:stream/consumers';
 import { gunzipSync } from 'node:zlib';
 import { beforeEach, expect, it } from 'vitest';
 import { filesIn, writeProject } from '../../../../../testing/test-kit.ts';
@@ -73,5 +74,5 @@ it('in a terminal, view says what to do with the file', async () => {
   const createStream = () => Object.assign(new PassThrough(), { isTTY: true });
   const streams = { stdin: createStream(), stdout: createStream() };
   await barksim(['view', ...FAILING, '--out', 'page.html'], { streams, env: { TERM: 'xterm' } });
-  expect(String(streams.stdout.read())).toBe('Wrote page.html. To open it, add --open.\n');
+  expect(await text(streams.stdout.end())).toBe('Wrote page.html. To open it, add --open.\n');
 });

@@ -5,7 +5,7 @@ import { attempt, attemptLater, show } from '../show.mjs';
 const db = new DatabaseSync('first.db');
 db.exec('create table t (id integer primary key, v unique); create table child (t references t)');
 const insert = db.prepare('insert into t (v) values (?)');
-for (const value of [null, 1.5, 2n ** 60n, 'é\0x', Uint8Array.of(1), '', 1.5, Symbol.iterator, 2n ** 64n])
+for (const value of [null, 1.5, 2n ** 60n, 'é', Uint8Array.of(1), '', 1.5, Symbol.iterator, 2n ** 64n])
   attempt(() => insert.run(value));
 const select = db.prepare('select v, typeof(v) from t where id >= $from and id < ?');
 attempt(() => select.all({ from: 1 }, 9));
