@@ -19,9 +19,8 @@ const BUGS_PER_STEP = 15;
 const MUTANTS_PER_STEP = 10;
 const MUTANTS_PER_NIGHT = 1_000;
 const MUTANT_NIGHTS = 10_000;
-const NODE_MAJOR = process.versions.node.split('.')[0];
-/** For each Node.js major version, the release whose test suite we run. `known-failures.json` refers to these. */
-const NODE_TESTS = { 20: 'v20.11.0', 22: 'v23.9.0', 24: 'v24.12.0' };
+/** The Node.js release whose test suite we run. `known-failures.json` refers to its files. */
+const NODE_TESTS = 'v26.7.0';
 const INSTALL_TOOLS = 'npm run -s install-test-tools';
 
 /** Imports a file when a job starts. Files in `dist` do not exist before the build. */
@@ -109,23 +108,21 @@ const ARM64 = need(
   `grep -x ID=debian /etc/os-release && ${INSTALL_TOOLS} -- --arm64`,
 );
 
-/** Returns Node's own tests for the version that runs this script. */
+/** Returns Node's own tests. */
 function suiteOfNode() {
-  const tag = /** @type {Record<string, string | undefined>} */ (NODE_TESTS)[NODE_MAJOR];
-  if (tag === undefined) {
-    const name = `a test suite for Node.js ${NODE_MAJOR}: use one of ${Object.keys(NODE_TESTS).join(', ')}`;
-    return { folder: '', suite: { name, line: 'false' } };
-  }
-  const folder = `.barksim/node-${tag}`;
+  const folder = `.barksim/node-${NODE_TESTS}`;
   const download = [
     `rm -rf ${folder}.partial`,
-    `git clone --depth 1 --filter blob:none --sparse --branch ${tag} https://github.com/nodejs/node ${folder}.partial`,
+    `git clone --depth 1 --filter blob:none --sparse -b ${NODE_TESTS} https://github.com/nodejs/node ${folder}.partial`,
     `git -C ${folder}.partial sparse-checkout set test`,
     // The tests are CommonJS, unlike the package around them.
     `echo {} > ${folder}.partial/package.json`,
     `mv ${folder}.partial ${folder}`,
   ];
-  return { folder, suite: need(`the Node.js ${tag} tests from GitHub`, `test -d ${folder}`, download.join(' && ')) };
+  return {
+    folder,
+    suite: need(`the Node.js ${NODE_TESTS} tests from GitHub`, `test -d ${folder}`, download.join(' && ')),
+  };
 }
 
 /**
