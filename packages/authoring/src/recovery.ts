@@ -85,12 +85,12 @@ export function waitsForChecks(
   { endRules }: Cluster,
 ): boolean {
   const hasEnd = until !== null && typeof until !== 'function';
-  const waits = hasDriver || (hasChecks && hasEnd && duration === undefined);
+  const waits = hasDriver || (hasChecks && hasEnd && (duration === undefined || recoversWithin !== undefined));
   if (recoversWithin === undefined) return waits;
   limitToMicros(recoversWithin, '`recoversWithin`');
   if (waits || (endRules.length > 0 && !hasChecks)) return waits;
   throw new ContractError(
     '`recoversWithin` has no effect: it requires an end-of-run check such as eventually(), ' +
-      'faults that end at a fixed time, and no `duration`',
+      'and faults that end at a fixed time',
   );
 }

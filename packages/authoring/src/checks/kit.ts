@@ -65,7 +65,9 @@ export interface KitRun {
   readonly isExplored: boolean;
   /** Whether the nodes are processes, which send raw bytes and may handle a message many events after it arrives. */
   readonly hasProcesses: boolean;
-  /** Whether node states are parsed from log output, in which case they may be stale or skip intermediate states. */
+  /** Whether node states are parsed from log output. */
+  readonly viewsArePrinted: boolean;
+  /** Whether node states may be stale or skip intermediate states. That's always true of printed ones. */
   readonly viewsLag: boolean;
 }
 

@@ -118,7 +118,7 @@ export type RaftProperty = keyof typeof DEFINITIONS;
 export const PROPERTIES: Readonly<Record<RaftProperty, PropertyDefinition>> = DEFINITIONS;
 export const PROPERTY_NAMES = Object.keys(PROPERTIES) as RaftProperty[];
 
-/** The properties that stay checkable if node states are observed late or skipped, as they are in log output. */
+/** The properties that stay checkable if node states are observed late or skipped. */
 export const SOUND_WITH_LAG: ReadonlySet<RaftProperty> = new Set([
   'raft/election-safety',
   'raft/leader-append-only',

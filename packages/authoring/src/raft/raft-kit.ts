@@ -27,6 +27,7 @@ const OPTIONS = s.object<RaftKitOptions>(
   {
     group: s.nonBlank("a name such as 'server'"),
     view: s.callable(),
+    viewLags: s.trueOrFalse,
     termOf: s.callable(),
     contentOf: s.callable(),
     disk: s.either([s.oneOf(['none']), DISK], "'none', or the functions { hardState, termAt, snapshotIndex }"),
@@ -35,7 +36,13 @@ const OPTIONS = s.object<RaftKitOptions>(
     roles: s.object({ follower: s.anything, 'pre-candidate': s.anything, candidate: s.anything, leader: s.anything }),
     frameLength: s.callable(),
     describe: s.callable(),
-    story: s.object({ event: s.callable(), entry: s.callable(), message: s.callable(), isRoutine: s.callable() }),
+    story: s.object({
+      event: s.callable(),
+      entry: s.callable(),
+      role: s.callable(),
+      message: s.callable(),
+      isRoutine: s.callable(),
+    }),
     electionTimeout: DURATION,
     followsFigure2: s.trueOrFalse,
     except: s.listOf(s.text, 'a list of properties'),
@@ -103,10 +110,12 @@ export function raftKit<State = any, Entry = any, Message = any>(
     kit: guide,
     observe(world, report, { plan, cluster, facts, faultsEnd }) {
       const servers = serversOf(guide, cluster.roster);
+      const viewsArePrinted = servers.some((id) => cluster.nodeKinds[id]?.isBlackBox === true);
       const run = {
         servers,
         hasProcesses: areProcesses(servers, cluster.nodeKinds),
-        viewsLag: servers.some((id) => cluster.nodeKinds[id]?.isBlackBox === true),
+        viewsArePrinted,
+        viewsLag: viewsArePrinted || kit.viewLags === true,
         faultsEndMicros: faultsEnd ? facts.faultsEndMicros : null,
         isExplored: plan.isExplored === true,
       };

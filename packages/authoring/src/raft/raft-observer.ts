@@ -223,8 +223,8 @@ export class RaftObserver implements Observer {
    * Throws if a program includes `log` in only some of the states it prints, because that would look like data loss.
    */
   #checkHasLog(node: number, { log }: RaftView): void {
-    const { viewsLag, memory, reader } = this.#run;
-    if (!viewsLag || memory.shown.has('log') === (log !== undefined)) return;
+    const { viewsArePrinted, memory, reader } = this.#run;
+    if (!viewsArePrinted || memory.shown.has('log') === (log !== undefined)) return;
     reader.refuse(
       `only some of the states that ${reader.nameOf(node)} prints have a \`log\`: expected it in all or none`,
     );
@@ -260,7 +260,7 @@ export class RaftObserver implements Observer {
   describeNoRecovery(): string | undefined {
     const run = this.#run;
     if (run.memory.hasRecovered) return undefined;
-    if (run.memory.shown.size === 0 || run.viewsLag) this.#requireViews();
+    if (run.memory.shown.size === 0 || run.viewsArePrinted) this.#requireViews();
     if (!run.checks('raft/recovery')) return undefined;
     for (const [node, { isKnown }] of run.memory.nodes.entries())
       if (isKnown && run.isUp(node)) this.#followMembers(node, run.reader.view(node)?.members);
@@ -274,9 +274,9 @@ export class RaftObserver implements Observer {
     const { world, reader } = this.#run;
     // A Linux program may need several boots to join its cluster.
     const hasRun = (node: number): boolean =>
-      this.#run.isUp(node) && (this.#run.viewsLag || world.bootCountOf(this.#firstId + node) === 1);
+      this.#run.isUp(node) && (this.#run.viewsArePrinted || world.bootCountOf(this.#firstId + node) === 1);
     if (world.startedFaults.length > 0 || !this.#run.memory.nodes.every((_known, node) => hasRun(node))) return;
-    if (!this.#run.viewsLag)
+    if (!this.#run.viewsArePrinted)
       reader.refuse('`view` returned undefined for every node during the whole run: expected { term, role, … }');
     const silent = this.#run.memory.nodes.flatMap(({ isKnown }, node) => (isKnown ? [] : reader.nameOf(node)));
     if (silent.length === 0) return;

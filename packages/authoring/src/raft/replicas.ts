@@ -1,7 +1,7 @@
 /** Summarizes a node's Raft state for the table of logs in an HTML report. Never runs while fuzzing. */
 import { countLeading } from '@barksim/checkers/internal';
 import type { DurableView, Narrator, Replica, ReplicaLog } from '@barksim/sim-core';
-import { lastIndexOf, termAt } from './narration/words.ts';
+import { lastIndexOf, nameRole, termAt } from './narration/words.ts';
 import type { RaftDiskView, KitOptions, RaftNode, RaftView } from './views.ts';
 
 export function replicaReader(kit: KitOptions): NonNullable<Narrator['replica']> {
@@ -12,7 +12,7 @@ export function replicaReader(kit: KitOptions): NonNullable<Narrator['replica']>
     const nameOf = (node: RaftNode | null): string | null => (typeof node === 'number' ? (names[node] ?? null) : node);
     const { term = 0, votedFor = null } = stored?.hardState(disk) ?? {};
     return {
-      role: view.role,
+      role: nameRole(kit, view),
       term: view.term,
       ...(view.votedFor !== undefined && { vote: nameOf(view.votedFor) }),
       ...(stored && { stored: { term, vote: nameOf(votedFor) } }),

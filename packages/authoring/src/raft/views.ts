@@ -13,6 +13,11 @@ export interface RaftKitOptions<State = any, Entry = any, Message = any> {
    * program sets by printing `barksim-raft {…}`.
    */
   readonly view?: (state: State) => RaftView<Entry> | undefined;
+  /**
+   * Whether `view` can be stale or skip states, for example because it waits for a lock. The kit then only checks the
+   * properties that don't depend on seeing every change. A Linux program's view always lags. Default: false.
+   */
+  readonly viewLags?: boolean;
   /** Returns the term of a log entry. Default: `entry.term`. */
   readonly termOf?: (entry: Entry) => number;
   /** Returns the part of a log entry that must be equal on all nodes. Default: the whole entry. */
@@ -56,6 +61,8 @@ export interface RaftKitOptions<State = any, Entry = any, Message = any> {
 export interface RaftStory<State, Entry, Message> extends Pick<Narrator<State, Message>, 'event' | 'isRoutine'> {
   /** Describes the content of an entry that a node appends, such as `put x 7`. */
   entry?(entry: Entry, event: NarratedEvent<State>): string | undefined;
+  /** Returns a label for a node's role, for example if the view can't tell candidates from followers. */
+  role?(role: RaftView['role']): string;
   /** Returns a label for a message, or undefined to use the default label. */
   message?(message: Message): string | undefined;
 }

@@ -13,7 +13,7 @@ export function followRole(run: WatchedRun, node: number, view: RaftView): boole
   const { term, role } = view;
   run.reader.checkRole(node, view);
   // A Linux program doesn't know barksim's node ids, so a number must be one of the program's own ids.
-  if (run.viewsLag && typeof view.votedFor === 'number' && view.votedFor !== -1)
+  if (run.viewsArePrinted && typeof view.votedFor === 'number' && view.votedFor !== -1)
     run.reader.refuse(`${run.name(node)}'s \`votedFor\` is a number: expected a node's name, or the \`ids\` option`);
   const vote = run.reader.position(node, 'votedFor', view.votedFor);
   const isSameTerm = known.isKnown && term === known.term;

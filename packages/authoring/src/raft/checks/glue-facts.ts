@@ -56,7 +56,7 @@ function describeEmptyRestart(run: WatchedRun): string | undefined {
   if (!run.hasProcesses || node < 0) return undefined;
   const { term, terms, lastIndex, commitIndex } = nodes[node]!;
   if (term > 0 && (terms.length > 0 || lastIndex > 0 || commitIndex === undefined)) return undefined;
-  const hint = run.viewsLag
+  const hint = run.viewsArePrinted
     ? 'it either lost its data or printed its state before reading its storage'
     : '`view` must return undefined until a node has read its storage';
   return `the first view of ${run.name(node)} after booting has ${term === 0 ? 'term 0' : 'no entries'} (${hint})`;

@@ -90,8 +90,8 @@ function checkTruncation(run: WatchedRun, node: number, from: number, before: Be
     run.violation('raft/leader-append-only', `${removal} while it leads term ${known.term}`, [node]);
   const committed = committedAt(entries, from);
   // A leader from a term before the commit may legitimately overwrite the entry (figure 8). A process can remove the
-  // entry and then move to a later term within one event, so use its earlier term.
-  const term = run.hasProcesses ? before.term : known.term;
+  // entry and then move to a later term within one event, or between two lagging views, so use its earlier term.
+  const term = run.hasProcesses || run.viewsLag ? before.term : known.term;
   if (committed?.term === termAt(known, from) && committed.committedInTerm <= term) {
     const seen = `${removal} of term ${committed.term}, which ${run.name(committed.committedBy)} has committed`;
     run.violation('raft/committed-entries-stay', seen, [node], committed.committedInEvent, run.entry(from, node));

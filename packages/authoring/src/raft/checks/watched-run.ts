@@ -76,12 +76,15 @@ export class WatchedRun {
   readonly world: WorldView;
   readonly reader: ViewReader;
   readonly hasProcesses: boolean;
+  readonly viewsArePrinted: boolean;
   readonly viewsLag: boolean;
   memory: Memory;
   readonly #report: Reporter;
 
-  constructor(kit: KitDefinition, world: WorldView, report: Reporter, { servers, hasProcesses, viewsLag }: KitRun) {
+  constructor(kit: KitDefinition, world: WorldView, report: Reporter, run: KitRun) {
+    const { servers, hasProcesses, viewsArePrinted, viewsLag } = run;
     this.hasProcesses = hasProcesses;
+    this.viewsArePrinted = viewsArePrinted;
     this.viewsLag = viewsLag;
     this.kit = kit;
     this.world = world;
@@ -93,7 +96,9 @@ export class WatchedRun {
       ),
     );
     if (viewsLag && (this.reader.hasDisk || kit.message !== undefined))
-      this.reader.refuse('`disk` and `message` do not work with Linux programs: only what they print can be checked');
+      this.reader.refuse(
+        '`disk` and `message` do not work with views that lag, as those of Linux programs do: remove them',
+      );
     this.#report = report;
     this.memory = this.newMemory();
   }
@@ -138,8 +143,8 @@ export class WatchedRun {
   }
 
   /**
-   * Whether the node's observed state reflects every vote and ack that it sent before the given event. State parsed
-   * from log output can lag, so it only qualifies if the node has rebooted since then and the membership is fixed.
+   * Whether the node's observed state reflects every vote and ack that it sent before the given event. A view that
+   * lags only qualifies if the node has rebooted since then and the membership is fixed.
    */
   showsPromises({ isKnown, bootInEvent }: KnownNode, eventIndex: number): boolean {
     return isKnown && (!this.viewsLag || (bootInEvent > eventIndex && !this.memory.shown.has('members')));

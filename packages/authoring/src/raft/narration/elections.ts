@@ -2,7 +2,7 @@
 import { formatMicros } from '@barksim/sim-core';
 import { describeEnd } from '../checks/election-checks.ts';
 import type { Step } from './step.ts';
-import { describeLog, describeNode } from './words.ts';
+import { describeLog, describeNode, nameRole } from './words.ts';
 
 export function describeElection(step: Step): void {
   remember(step);
@@ -42,7 +42,10 @@ function describeRole(step: Step): void {
     step.say(2, `asks for pre-votes for term ${term + 1}${explainElection(step)}`);
   } else if (before.role === 'leader' && role !== 'leader') {
     const isExpected = term > before.term && step.received?.term === term;
-    step.say(isExpected ? 2 : 3, `steps down and becomes ${role} of term ${term}${step.describeCause()}`);
+    step.say(
+      isExpected ? 2 : 3,
+      `steps down and becomes ${nameRole(kit, after)} of term ${term}${step.describeCause()}`,
+    );
   }
 }
 
@@ -109,7 +112,7 @@ function describeTerm(step: Step): void {
   const { before, received, from } = step;
   const { term, role } = step.after;
   if (term !== before.term || role !== before.role)
-    step.say(1, `becomes ${role} of term ${term}${step.describeCause()}`);
+    step.say(1, `becomes ${nameRole(step.kit, step.after)} of term ${term}${step.describeCause()}`);
   else if (received !== undefined && received.term > term)
     step.say(2, `stays in term ${term}, although ${from} is in term ${received.term}`);
 }

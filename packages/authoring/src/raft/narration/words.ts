@@ -31,8 +31,12 @@ export function describeLog(kit: KitOptions, view: RaftView): string {
   return last <= 0 && view.log?.length === 0 ? 'an empty log' : `a log up to ${describeEntries(kit, view, last, last)}`;
 }
 
+export function nameRole({ story }: KitOptions, { role }: RaftView): string {
+  return story?.role?.(role) ?? role;
+}
+
 export function describeNode(kit: KitOptions, view: RaftView): string {
-  const role = `${view.role} of term ${view.term}`;
+  const role = `${nameRole(kit, view)} of term ${view.term}`;
   return view.log === undefined ? role : `${role}, with ${describeLog(kit, view)} and commit index ${view.commitIndex}`;
 }
 
