@@ -14,7 +14,7 @@ import { findBrowser } from '../packages/view/test/support/find-browser.mjs';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the same
 import { CODE_SERVER_PREFIX, findCodeServer } from '../packages/barksim/test/support/find-code-server.mjs';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the same
-import { findGo, GO_PREFIX } from '../packages/barksim/test/support/find-go.mjs';
+import { findGo, GO_PREFIX } from '../testing/find-go.mjs';
 
 const POSTGRES_PROGRAMS = ['postgres', ...[15, 16, 17, 18].map((major) => `/usr/lib/postgresql/${major}/bin/postgres`)];
 
@@ -68,7 +68,7 @@ const CONDA_TOOLS = [
     prefix: MONGODB_PREFIX,
     isPresent: () => ['mongod', `${MONGODB_PREFIX}/bin/mongod`].some((program) => hasVersion(program, /version v\d/)),
   },
-  { name: 'Go', package: 'go-nocgo', prefix: GO_PREFIX, isPresent: () => findGo() !== undefined },
+  { name: 'Go', package: 'go-nocgo>=1.27', prefix: GO_PREFIX, isPresent: () => findGo() !== undefined },
   {
     name: 'code-server',
     package: 'code-server',

@@ -28,6 +28,6 @@ const { error, status } = spawnSync('go', args, {
   stdio: 'inherit',
 });
 if (error !== undefined)
-  fail(`cannot run go (${error.code}): expected Go 1.26 or later on the PATH. Install it from https://go.dev/dl`);
+  fail(`cannot run go (${error.code}): expected Go 1.27 or later on the PATH. Install it from https://go.dev/dl`);
 if (status !== 0) process.exit(status ?? 1);
 console.log(`Built store.wasm with etcd/raft ${version}.`);

@@ -1,11 +1,16 @@
 module guest
 
-go 1.26
+go 1.27
 
-require go.etcd.io/raft/v3 v3.6.0
+require (
+	barksim v0.0.0
+	go.etcd.io/raft/v3 v3.6.0
+)
 
 require (
 	github.com/gogo/protobuf v1.3.2 // indirect
 	github.com/golang/protobuf v1.5.4 // indirect
 	google.golang.org/protobuf v1.33.0 // indirect
 )
+
+replace barksim => ../node_modules/barksim/bundle/go

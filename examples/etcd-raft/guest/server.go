@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"barksim"
 	"go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
 )
@@ -43,6 +44,7 @@ type server struct {
 	store   *store
 	status  status
 	queue   []pendingReady // Oldest first. The first one awaits a sync.
+	syncs   chan struct{}  // Receives a value for each completed sync.
 }
 
 type pendingReady struct {
@@ -63,6 +65,7 @@ func (s fixedVoters) InitialState() (pbHardState, pbConfState, error) {
 
 func startServer(name string, peers []string, opts options, records []record) *server {
 	s := &server{peers: peers, storage: raft.NewMemoryStorage(), status: status{Role: roles[raft.StateFollower]}}
+	s.syncs = make(chan struct{})
 	s.id = uint64(slices.Index(peers, name) + 1)
 	s.restore(records)
 
@@ -85,11 +88,10 @@ func startServer(name string, peers []string, opts options, records []record) *s
 	})
 	check(err)
 	s.store = newStore(s.node)
-	setTimer("tick", tickInterval)
 
 	// After a kill, the records may exist only in the page cache, so send nothing until they are durable.
 	s.queue = []pendingReady{{awaitsSync: true}}
-	syncRecords()
+	s.startSync()
 	return s
 }
 
@@ -109,15 +111,10 @@ func (s *server) restore(records []record) {
 
 // show exposes the status and any new log entries to the checks.
 func (s *server) show(entries []entry) {
-	expose("status", s.status)
+	barksim.Expose("status", s.status)
 	if len(entries) > 0 {
-		splice("log", entries[0].Index-1, entries)
+		barksim.Splice("log", int(entries[0].Index-1), entries)
 	}
-}
-
-func (s *server) tick() {
-	s.node.Tick()
-	setTimer("tick", tickInterval)
 }
 
 func (s *server) receive(from string, m message) {
@@ -157,12 +154,19 @@ func (s *server) handleReadies() {
 
 		// Nothing needs to be stored if only the commit index changed.
 		if ready.MustSync {
-			appendRecord(record{s.status.hardState, entries})
-			syncRecords()
+			barksim.Append(record{s.status.hardState, entries})
+			s.startSync()
 		}
 		s.queue = append(s.queue, pendingReady{ready, ready.MustSync})
 		s.release()
 	}
+}
+
+func (s *server) startSync() {
+	go func() {
+		barksim.Sync()
+		s.syncs <- struct{}{}
+	}()
 }
 
 func (s *server) synced() {
@@ -195,7 +199,7 @@ func (s *server) deliver(messages []pbMessage) {
 		case s.id:
 			check(s.node.Step(m))
 		default:
-			send(s.peers[to-1], messageFromRaft(m))
+			barksim.Send(s.peers[to-1], messageFromRaft(m))
 		}
 	}
 }

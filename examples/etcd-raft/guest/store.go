@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"barksim"
 	"go.etcd.io/raft/v3"
 )
 
@@ -68,7 +69,7 @@ func (s *store) answerReads() {
 	for len(s.confirmed) > 0 && s.confirmed[0].index <= s.applied {
 		r := s.confirmed[0]
 		s.confirmed = s.confirmed[1:]
-		send(r.client, message{Type: "answer", ID: r.id, Result: s.values[r.key]})
+		barksim.Send(r.client, message{Type: "answer", ID: r.id, Result: s.values[r.key]})
 	}
 }
 
@@ -88,6 +89,6 @@ func (s *store) apply(e entry) {
 	}
 	if s.puts[client] == id {
 		delete(s.puts, client)
-		send(client, message{Type: "answer", ID: id})
+		barksim.Send(client, message{Type: "answer", ID: id})
 	}
 }

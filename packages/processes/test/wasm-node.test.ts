@@ -53,7 +53,7 @@ function guestOf(...steps: readonly (readonly Action[])[]): WasmNode {
     (import "wasi_snapshot_preview1" "clock_time_get" (func $clock (param i32 i64 i32) (result i32)))
     (import "wasi_snapshot_preview1" "random_get" (func $random (param i32 i32) (result i32)))
     (import "wasi_snapshot_preview1" "poll_oneoff" (func $poll (param i32 i32 i32 i32) (result i32)))
-    (import "wasi_snapshot_preview1" "fd_close" (func $close (param i32) (result i32)))
+    (import "wasi_snapshot_preview1" "fd_datasync" (func $sync (param i32) (result i32)))
     (import "wasi_snapshot_preview1" "proc_exit" (func $exit (param i32)))
     (memory (export "memory") 1)
     (global $step (mut i32) (i32.const 0))
@@ -98,7 +98,7 @@ describe('a guest', () => {
     );
     const { notes } = await run({ n: [1, guest] });
     expect(notes.map((note) => JSON.parse(note))).toEqual([
-      { event: 'start', node: 'n1', peers: ['n1'], options: { level: 3 }, records: [] },
+      { event: 'start', node: 'n1', peers: ['n1'], options: { level: 3 }, records: [], isDurable: true },
       { event: 'timer', name: 'wake' },
       { event: 'synced' },
       { event: 'message', from: 'n1', message: ping },
@@ -150,7 +150,7 @@ describe('a guest', () => {
       'traps: exit with code 2, after it printed "panic: no luck"',
     ],
     ['sleeps', [sleep(1)], 'traps: it tried to sleep or wait in poll_oneoff'],
-    ['uses files', ['(drop (call $close (i32.const 3)))'], 'traps: the WASI function fd_close is not simulated'],
+    ['uses files', ['(drop (call $sync (i32.const 3)))'], 'traps: the WASI function fd_datasync is not simulated'],
     [
       'waits for the clock',
       ['(loop (drop (call $clock (i32.const 1) (i64.const 0) (i32.const 16))) (br 0))'],

@@ -28,13 +28,12 @@ import {
   IS_NIGHTLY,
   isUpdatingSnapshots,
   linkPackages,
-  skipForMissing,
   workingDirectory,
   writeProject,
 } from '../../../../testing/test-kit.ts';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
 import { needEtcd, needPostgres } from '../../../servers/test/installed-servers.ts';
-import { findGo } from '../support/find-go.mjs';
+import { needGo } from '../../../../testing/need-go.ts';
 import { installPackages, VITEST_CONFIG } from '../support/install-packages.ts';
 import { barksim, type Ended as EndedCommand } from '../support/run-barksim.ts';
 import { typeErrors } from '../support/type-errors.ts';
@@ -80,7 +79,7 @@ function runInShell(line: string): Ended {
 }
 
 function buildGo(): Ended {
-  const { status, stderr } = spawnSync(findGo()!, ['build'], { cwd: workingDirectory(), encoding: 'utf8' });
+  const { status, stderr } = spawnSync('go', ['build'], { cwd: workingDirectory(), encoding: 'utf8' });
   return { status, output: stderr };
 }
 
@@ -319,8 +318,7 @@ export function testPages(topic: keyof typeof TOPICS): void {
   it.for(pages)('each block of %s works as written', async (name, context) => {
     if (name === DATABASES_PAGE || name === SERVICE_PAGE) needPostgres(context);
     if (name === 'docs/guides/etcd.md') needEtcd(context);
-    if (name === GO_PAGE && findGo() === undefined)
-      skipForMissing(context, 'Go', 'run `npm run install-test-tools` on Linux');
+    if (name === GO_PAGE) needGo(context);
     installPackages();
     fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{"devDependencies":{"barksim":"*","vitest":"*"}}');
     lastSeed = undefined;

@@ -19,6 +19,7 @@ export function loadModule(file: string): WebAssembly.Module {
     const module = compile(file);
     checkExports(module, file);
     checkImports(module, file);
+    checkGoHost(module, file);
     modules.set(file, { changedMillis, module });
   }
   return modules.get(file)!.module;
@@ -56,4 +57,20 @@ function checkImports(module: WebAssembly.Module, file: string): void {
       `${file} imports the unknown ${kind} ${from}.${name}: expected only barksim.emit and ${WASI} functions`,
     );
   }
+}
+
+/** Whether the module uses barksim's Go package. */
+export function runsGoroutines(module: WebAssembly.Module): boolean {
+  return WebAssembly.Module.exports(module).some(({ name }) => name === 'runs_goroutines');
+}
+
+/** Without barksim's Go package, a module's goroutines and timers would silently never run. */
+function checkGoHost(module: WebAssembly.Module, file: string): void {
+  const producers = WebAssembly.Module.customSections(module, 'producers');
+  if (!producers.some((section) => Buffer.from(section).includes('Go cmd/compile'))) return;
+  if (runsGoroutines(module)) return;
+  throw new ContractError(
+    `${file} is a Go module that doesn't use barksim's Go package, so its goroutines would never run: ` +
+      'import the package in node_modules/barksim/bundle/go, and call barksim.Run from an init function',
+  );
 }

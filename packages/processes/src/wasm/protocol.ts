@@ -1,7 +1,7 @@
 /** The JSON events and effects exchanged with a WebAssembly guest, as documented in `docs/reference/formats.md`. */
 import { tryParseJson, type Micros, type Typed } from '@barksim/sim-core';
 
-/** The input for one call to a WebAssembly module's `step` function. */
+/** The input for one call to a WebAssembly module's `step` function. Modules may rely on the order of the fields. */
 export type GuestEvent =
   | {
       readonly event: 'start';
@@ -10,6 +10,9 @@ export type GuestEvent =
       readonly peers: readonly string[];
       readonly options: unknown;
       readonly records: readonly unknown[];
+      readonly saved: unknown;
+      /** Whether `records` and `saved` would survive a power loss. */
+      readonly isDurable: boolean;
     }
   | { readonly event: 'message'; readonly from: string; readonly message: Typed }
   | { readonly event: 'timer'; readonly name: string }
@@ -20,7 +23,9 @@ export type Effect =
   | { readonly effect: 'send'; readonly to: string; readonly message: Typed }
   | { readonly effect: 'timer'; readonly name: string; readonly afterMicros: Micros }
   | { readonly effect: 'append'; readonly record: unknown }
+  | { readonly effect: 'save'; readonly value: unknown }
   | { readonly effect: 'sync' }
+  | { readonly effect: 'warn'; readonly name: string; readonly text: string }
   | { readonly effect: 'expose'; readonly name: string; readonly value: unknown }
   | { readonly effect: 'splice'; readonly name: string; readonly keep: number; readonly items: readonly unknown[] };
 
@@ -41,7 +46,9 @@ const FIELDS = new Map<Effect['effect'], Readonly<Record<string, FieldType>>>([
   ['send', { to: TEXT, message: MESSAGE }],
   ['timer', { name: TEXT, afterMicros: COUNT }],
   ['append', { record: VALUE }],
+  ['save', { value: VALUE }],
   ['sync', {}],
+  ['warn', { name: TEXT, text: TEXT }],
   ['expose', { name: TEXT, value: VALUE }],
   ['splice', { name: TEXT, keep: COUNT, items: LIST }],
 ]);

@@ -1,6 +1,9 @@
 /**
  * The subset of WASI preview 1 that language runtimes need: clocks, random bytes and printing. There are no arguments,
- * environment variables, files or sockets. `node:wasi` isn't used because it would access the real machine.
+ * files or sockets. `node:wasi` isn't used because it would access the real machine.
+ *
+ * One extra descriptor lets a module with its own scheduler find out when it's idle. It becomes readable when the
+ * module would otherwise go to sleep, and then returns the length of that sleep.
  */
 import { SECOND, type Host, type Micros } from '@barksim/sim-core';
 
@@ -13,45 +16,87 @@ export interface Caller {
   readonly memory: Buffer;
   /** The Unix time at the start of the run, when the node's wall clock reads 0. */
   readonly epochMicros: Micros;
+  /** The environment variables, each as `NAME=VALUE` with a terminating zero byte. */
+  readonly variables: readonly string[];
+  /** Whether the module uses barksim's Go package. */
+  readonly runsGoroutines: boolean;
+  /** The unread value of the idle descriptor: how long the module wanted to sleep, or -1 for indefinitely. */
+  idleNanos: bigint | undefined;
   print(text: string): void;
 }
 
 type SystemCall = (caller: Caller, ...args: number[]) => number;
 
 const SUCCESS = 0;
+const TRY_AGAIN = 6;
 const BAD_DESCRIPTOR = 8;
 const WALL_CLOCK = 0;
 const OUTPUT_DESCRIPTORS = [1, 2];
+const IDLE_DESCRIPTOR = 3;
 const CHARACTER_DEVICE = 2;
+const NON_BLOCKING = 4;
 const FDSTAT_BYTES = 24;
+const FILESTAT_BYTES = 64;
 const IOVEC_BYTES = 8;
+const SUBSCRIPTION_BYTES = 48;
 const EVENT_BYTES = 32;
 const CLOCK_EVENT = 0;
-/** Field offsets in a WASI `subscription` struct. */
+const READ_EVENT = 1;
+/** Field offsets in WASI's `subscription`, `event` and `fdstat` structs. */
 const TYPE_OFFSET = 8;
 const TIMEOUT_OFFSET = 24;
+const EVENT_TYPE_OFFSET = 10;
+const FLAGS_OFFSET = 2;
 
 /** Added to the monotonic clock, because Go refuses to start if it reads 0. */
 const UPTIME_MICROS: Micros = SECOND;
 
-const countNothing: SystemCall = ({ memory }, countAt, sizeAt) => {
-  memory.writeUInt32LE(0, countAt);
-  memory.writeUInt32LE(0, sizeAt);
+function writeSizes(memory: Buffer, strings: readonly string[], countAt: number, sizeAt: number): number {
+  memory.writeUInt32LE(strings.length, countAt);
+  memory.writeUInt32LE(Buffer.byteLength(strings.join('')), sizeAt);
   return SUCCESS;
-};
+}
+
+/** Lets a program treat its standard output like a log file. */
+const ignoreForOutput: SystemCall = (_caller, descriptor) =>
+  OUTPUT_DESCRIPTORS.includes(descriptor) ? SUCCESS : BAD_DESCRIPTOR;
 
 export const SYSTEM_CALLS: Readonly<Record<string, SystemCall>> = {
-  args_sizes_get: countNothing,
+  args_sizes_get: ({ memory }, countAt, sizeAt) => writeSizes(memory, [], countAt, sizeAt),
   args_get: () => SUCCESS,
-  environ_sizes_get: countNothing,
-  environ_get: () => SUCCESS,
+  environ_sizes_get: ({ memory, variables }, countAt, sizeAt) => writeSizes(memory, variables, countAt, sizeAt),
+  environ_get({ memory, variables }, pointersAt, textAt) {
+    let at = textAt;
+    for (const [index, variable] of variables.entries()) {
+      memory.writeUInt32LE(at, pointersAt + index * Uint32Array.BYTES_PER_ELEMENT);
+      at += memory.write(variable, at);
+    }
+    return SUCCESS;
+  },
   sched_yield: () => SUCCESS,
   // Reports that there are no preopened directories.
   fd_prestat_get: () => BAD_DESCRIPTOR,
+  fd_close: ignoreForOutput,
+  fd_sync: ignoreForOutput,
+  fd_filestat_get(caller, descriptor, at) {
+    caller.memory.fill(0, at, at + FILESTAT_BYTES);
+    return ignoreForOutput(caller, descriptor);
+  },
+  fd_filestat_set_size: ignoreForOutput,
   fd_fdstat_set_flags: () => SUCCESS,
   fd_fdstat_get({ memory }, descriptor, at) {
-    if (!OUTPUT_DESCRIPTORS.includes(descriptor)) return BAD_DESCRIPTOR;
+    if (![...OUTPUT_DESCRIPTORS, IDLE_DESCRIPTOR].includes(descriptor)) return BAD_DESCRIPTOR;
     memory.fill(0, at, at + FDSTAT_BYTES).writeUInt8(CHARACTER_DEVICE, at);
+    if (descriptor === IDLE_DESCRIPTOR) memory.writeUInt16LE(NON_BLOCKING, at + FLAGS_OFFSET);
+    return SUCCESS;
+  },
+  fd_read(caller, descriptor, vectorAt, _count, readAt) {
+    const { memory, idleNanos } = caller;
+    if (descriptor !== IDLE_DESCRIPTOR) return BAD_DESCRIPTOR;
+    if (idleNanos === undefined) return TRY_AGAIN;
+    caller.idleNanos = undefined;
+    memory.writeBigInt64LE(idleNanos, memory.readUInt32LE(vectorAt));
+    memory.writeUInt32LE(BigInt64Array.BYTES_PER_ELEMENT, readAt);
     return SUCCESS;
   },
   fd_write(caller, descriptor, vectorsAt, count, writtenAt) {
@@ -77,14 +122,25 @@ export const SYSTEM_CALLS: Readonly<Record<string, SystemCall>> = {
     for (let at = start; at < start + length; at += 1) memory.writeUInt8(host.random.int(0, 255), at);
     return SUCCESS;
   },
-  // Go's garbage collector polls for timers with a zero timeout.
-  poll_oneoff({ memory }, subscriptionAt, eventAt, count, readyAt) {
-    const isClock = count === 1 && memory.readUInt8(subscriptionAt + TYPE_OFFSET) === CLOCK_EVENT;
-    if (!isClock || memory.readBigUInt64LE(subscriptionAt + TIMEOUT_OFFSET) > 0n)
+  poll_oneoff(caller, subscriptionsAt, eventAt, count, readyAt) {
+    const { memory } = caller;
+    const find = (type: number): number | undefined => {
+      for (let at = subscriptionsAt; at < subscriptionsAt + count * SUBSCRIPTION_BYTES; at += SUBSCRIPTION_BYTES)
+        if (memory[at + TYPE_OFFSET] === type) return at;
+      return undefined;
+    };
+    const clockAt = find(CLOCK_EVENT);
+    const timeout = clockAt === undefined ? -1n : memory.readBigInt64LE(clockAt + TIMEOUT_OFFSET);
+    const readAt = timeout === 0n ? undefined : find(READ_EVENT);
+    // Apart from idling, Go's runtime only sleeps to let its other threads stop, as in a panic. It has none here.
+    const ready = readAt ?? (timeout === 0n || caller.runsGoroutines ? clockAt : undefined);
+    if (ready === undefined)
       throw new Error('it tried to sleep or wait in poll_oneoff: call emit() to set a timer instead, then return');
-    // The subscription and the event both start with an id. All other fields of a clock event are 0.
-    const id = memory.readBigUInt64LE(subscriptionAt);
+    if (readAt !== undefined) caller.idleNanos = timeout;
+    // The subscription and the event both start with an id. Apart from the type, the event's other fields are 0.
+    const id = memory.readBigUInt64LE(ready);
     memory.fill(0, eventAt, eventAt + EVENT_BYTES).writeBigUInt64LE(id, eventAt);
+    memory[eventAt + EVENT_TYPE_OFFSET] = memory[ready + TYPE_OFFSET]!;
     memory.writeUInt32LE(1, readyAt);
     return SUCCESS;
   },

@@ -1,14 +1,16 @@
 /** An instance of a WebAssembly node's module. It lives from the time the node boots until it crashes. */
+import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import type { Host, Micros } from '@barksim/sim-core';
+import type { Host, Micros, TimerId } from '@barksim/sim-core';
+import { GuestInstance } from './instances.ts';
+import { runsGoroutines } from './load-module.ts';
 import { GuestError, readEffect, type Effect, type GuestEvent } from './protocol.ts';
-import { SYSTEM_CALLS, WASI, type Caller } from './wasi.ts';
+import { SYSTEM_CALLS, type Caller } from './wasi.ts';
 
-interface GuestExports {
-  readonly memory: WebAssembly.Memory;
-  _initialize?(): void;
-  inbox(size: number): number;
-  step(): void;
+export interface GuestSetup {
+  readonly module: WebAssembly.Module;
+  readonly epochMicros: Micros;
+  readonly env: Readonly<Record<string, string>>;
 }
 
 /** The limit on calls to imported functions per event. It stops loops that poll the frozen clock or print forever. */
@@ -16,32 +18,49 @@ const MAX_CALLS_PER_STEP = 100_000;
 
 /** Matches the line where a Go, Rust or C program explains why it's aborting. */
 const PANIC_LINE = /^.*(?:panic|fatal error|assertion).*$/im;
+/** Matches a Go panic, and the stack trace of its goroutine. */
+const GO_PANIC = /^(?:panic|fatal error): (.*)[^]*?^goroutine \d+ .*((?:\n.+)+)/m;
+/** Matches a frame in that trace, unless its package is a part of the standard library that panics for its callers. */
+const GO_FRAME =
+  /^(?!panic\(|created by |runtime[./]|internal\/|sync[./]|(?:log|reflect|time)\.|math\/rand)\S.*\n\t(\S+\.go:\d+)/gm;
 
 export class WasmGuest implements Caller {
   readonly name: string;
   readonly epochMicros: Micros;
+  readonly variables: readonly string[];
+  readonly runsGoroutines: boolean;
   /** The node's interface to the engine during the current event. */
   host: Host;
-  readonly #exports: GuestExports;
+  idleNanos: bigint | undefined;
+  /** The latest timer with each name. */
+  readonly timers = new Map<string, TimerId>();
+  readonly #instance: GuestInstance;
   #memory = Buffer.alloc(0);
   #emitted: string[] = [];
   #printed = '';
   #calls = 0;
 
   /** Throws GuestError if the module fails to initialize. */
-  constructor(module: WebAssembly.Module, name: string, host: Host, epochMicros: Micros) {
+  constructor({ module, epochMicros, env }: GuestSetup, name: string, host: Host) {
     this.name = name;
     this.host = host;
     this.epochMicros = epochMicros;
-    const imports = this.#importsFor(module);
-    this.#exports = this.#enter(() => new WebAssembly.Instance(module, imports).exports as unknown as GuestExports);
-    this.#enter(() => this.#exports['_initialize']?.());
+    this.variables = Object.entries(env).map(([variable, value]) => `${variable}=${value}\0`);
+    this.runsGoroutines = runsGoroutines(module);
+    this.#instance = this.#enter(() =>
+      GuestInstance.acquire(module, (called, args) => this.#handleImport(called, args)),
+    );
+    this.#enter(() => this.#instance.exports['_initialize']?.());
   }
 
   get memory(): Buffer {
     // Growing the memory detaches the old view, which then has length 0.
-    if (this.#memory.length === 0) this.#memory = Buffer.from(this.#exports.memory.buffer);
+    if (this.#memory.length === 0) this.#memory = Buffer.from(this.#instance.exports.memory.buffer);
     return this.#memory;
+  }
+
+  dispose(): void {
+    this.#instance.release();
   }
 
   print(text: string): void {
@@ -54,10 +73,10 @@ export class WasmGuest implements Caller {
     this.#enter(() => {
       const text = JSON.stringify(event);
       const size = Buffer.byteLength(text);
-      const at = this.#exports.inbox(size);
+      const at = this.#instance.exports.inbox(size);
       this.#checkRange('inbox', at, size);
       this.memory.write(text, at);
-      this.#exports.step();
+      this.#instance.exports.step();
     });
     return this.#emitted.splice(0).map((text) => readEffect(text, this.name));
   }
@@ -68,34 +87,35 @@ export class WasmGuest implements Caller {
     try {
       return body();
     } catch (error) {
-      const [panicLine] = PANIC_LINE.exec(stripVTControlCharacters(this.#printed)) ?? [];
-      const reason = panicLine === undefined ? '' : `, after it printed "${panicLine}"`;
-      throw new GuestError(`${this.name} traps: ${(error as Error).message}${reason}`, { cause: error });
+      const printed = stripVTControlCharacters(this.#printed);
+      const reason = explainTrap((error as Error).message, printed);
+      this.#printed = printed.replace(
+        GO_PANIC,
+        (_all, cause, stack) => `panic: ${cause}\nat ${placesIn(stack).join(', ')}`,
+      );
+      throw new GuestError(`${this.name} ${reason}`, { cause: error });
     } finally {
-      for (const line of this.#printed.split('\n'))
-        if (line !== '') this.host.probe.note(stripVTControlCharacters(line));
-      this.#printed = '';
+      if (this.#printed !== '') this.#notePrinted();
     }
   }
 
-  #importsFor(module: WebAssembly.Module): WebAssembly.Imports {
-    const emit = (at: number, size: number): void => {
-      this.#countCall('emit');
-      this.#checkRange('emit', at, size);
-      this.#emitted.push(this.memory.toString('utf8', at, at + size));
-    };
-    const systemCalls = WebAssembly.Module.imports(module).map(({ name }) => [
-      name,
-      (...args: number[]) => this.#callSystem(name, args),
-    ]);
-    return { barksim: { emit }, [WASI]: Object.fromEntries(systemCalls) };
+  #notePrinted(): void {
+    for (const line of stripVTControlCharacters(this.#printed).split('\n'))
+      if (line !== '') this.host.probe.note(line.replaceAll('\t', '  '));
+    this.#printed = '';
   }
 
-  #callSystem(name: string, args: readonly number[]): number {
+  #handleImport(name: string, args: readonly number[]): number {
     this.#countCall(name);
+    if (name === 'emit') return this.#emitted.push(this.#readEmitted(args[0]!, args[1]!));
     const call = SYSTEM_CALLS[name];
     if (call !== undefined) return call(this, ...args);
     throw new Error(`the WASI function ${name} is not simulated: to use the disk or network, call barksim's emit()`);
+  }
+
+  #readEmitted(at: number, size: number): string {
+    this.#checkRange('emit', at, size);
+    return this.memory.toString('utf8', at, at + size);
   }
 
   #countCall(name: string): void {
@@ -110,4 +130,20 @@ export class WasmGuest implements Caller {
     if (at >= 0 && size >= 0 && at + size <= this.memory.length) return;
     throw new Error(`${name} used address ${at} for ${size} bytes: expected a range within the module's memory`);
   }
+}
+
+function placesIn(stack: string): string[] {
+  return Array.from(stack.matchAll(GO_FRAME), ([, place]) => place!);
+}
+
+function explainTrap(message: string, printed: string): string {
+  const [, reason, stack = ''] = GO_PANIC.exec(printed) ?? [];
+  const [place, caller] = placesIn(stack);
+  if (place !== undefined) {
+    // The place is often a helper, such as an assertion.
+    const isCallerNear = caller !== undefined && path.posix.dirname(caller) === path.posix.dirname(place);
+    return `panics at ${place}${isCallerNear ? `, called from ${path.posix.basename(caller)}` : ''}: ${reason}`;
+  }
+  const line = PANIC_LINE.exec(printed)?.[0] ?? printed.trim().split('\n').at(-1);
+  return `traps: ${message}${line === '' ? '' : `, after it printed "${line}"`}`;
 }

@@ -10,12 +10,17 @@ import { createWasmProgram, WASM_NODE, type WasmState } from './wasm-program.ts'
 
 export type { WasmState };
 
+/** The folder with the Go package that runs goroutines in a WebAssembly node. */
+export const GO_HOST: URL = new URL('../../go/', import.meta.url);
+
 /** Options for `wasmNode`. */
 export interface WasmOptions {
   /** All the message types that the module sends or receives. */
   readonly messageTypes: readonly string[];
   /** A JSON value that is passed to the module each time it starts. Default: null. */
   readonly options?: unknown;
+  /** The module's environment variables. Default: none. */
+  readonly env?: Readonly<Record<string, string>>;
 }
 
 /** A WebAssembly module that a scenario runs as a group of nodes. `Exposed` is the type of the values it exposes. */
@@ -27,7 +32,7 @@ export interface WasmNode<Exposed = any> extends PlacedProgram {
 
 const MESSAGE_TYPES = s.listOf(s.text, "the message types that the module uses, such as ['ping', 'pong']");
 const OPTIONS = s.object<WasmOptions>(
-  { messageTypes: MESSAGE_TYPES, options: s.anything },
+  { messageTypes: MESSAGE_TYPES, options: s.anything, env: s.recordOf(s.text, "variables, such as { DEBUG: '1' }") },
   { required: ['messageTypes'] },
 );
 
@@ -48,14 +53,14 @@ export function wasmNode<Exposed = any>(file: string | URL, wasmOptions: WasmOpt
     const absolute = findFile('WebAssembly module', file, base);
     return withoutGuards(() => loadModule(absolute));
   });
-  const { messageTypes, options = null } = wasmOptions;
+  const { messageTypes, options = null, env = {} } = wasmOptions;
   return {
     nodeKind: WASM_NODE,
     messageTypes,
     createProgram(group, { names, groups }, { startDateMillis = DEFAULT_START_MILLIS }) {
       const peers = groups[group]!.map((id) => names[id]!);
       const epochMicros = startDateMillis * 1_000;
-      return createWasmProgram({ group, module, messageTypes, options, names, peers, epochMicros });
+      return createWasmProgram({ group, module, messageTypes, options, env, names, peers, epochMicros });
     },
   };
 }

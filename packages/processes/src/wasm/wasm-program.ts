@@ -1,7 +1,14 @@
 /** The node program behind WebAssembly nodes. It passes events to the module and performs the actions it emits. */
-import { DiskError, type Host, type Micros, type NodeKind, type NodeProgram, type Typed } from '@barksim/sim-core';
+import {
+  DiskError,
+  type Host,
+  type NodeKind,
+  type NodeProgram,
+  type RuntimeProbe,
+  type Typed,
+} from '@barksim/sim-core';
 import { GuestError, type Effect, type GuestEvent } from './protocol.ts';
-import { WasmGuest } from './wasm-guest.ts';
+import { WasmGuest, type GuestSetup } from './wasm-guest.ts';
 
 /** The part of a WebAssembly node's state that checks can see. The module's memory is opaque. */
 export interface WasmState<Exposed = any> {
@@ -10,21 +17,21 @@ export interface WasmState<Exposed = any> {
 }
 
 /** The settings shared by all nodes in a group. */
-export interface WasmGroup {
+export interface WasmGroup extends GuestSetup {
   readonly group: string;
-  readonly module: WebAssembly.Module;
   readonly messageTypes: readonly string[];
   readonly options: unknown;
   /** The names of all nodes, indexed by id. */
   readonly names: readonly string[];
   readonly peers: readonly string[];
-  readonly epochMicros: Micros;
 }
 
 type WasmTimer = { readonly type: 'timer'; readonly name: string } | { readonly type: 'synced' };
 
 /** The name of the on-disk log for the module's `append` effects. */
 const RECORDS = 'records';
+/** The name of the on-disk cell for its `save` effects. */
+const SAVED = 'saved';
 
 const guests = new WeakMap<WasmState, WasmGuest>();
 
@@ -36,11 +43,14 @@ export const WASM_NODE: NodeKind<WasmState> = {
   features: [],
   protocolAdvice: 'expected one of the `messageTypes` passed to wasmNode(). WebAssembly nodes cannot use TCP or UDP',
   inspector: {},
-  dispose: (state) => void guests.delete(state),
+  dispose(state) {
+    guests.get(state)?.dispose();
+    guests.delete(state);
+  },
 };
 
 export function createWasmProgram(group: WasmGroup): NodeProgram<WasmState, Typed, WasmTimer, unknown> {
-  const { module, messageTypes, options, names, peers, epochMicros } = group;
+  const { messageTypes, options, names, peers } = group;
 
   /**
    * Passes an event to the module. The actions that it requests are performed after it returns, because they may throw
@@ -56,10 +66,14 @@ export function createWasmProgram(group: WasmGroup): NodeProgram<WasmState, Type
     timerTypes: ['timer', 'synced'],
     start(host) {
       const node = names[host.id]!;
-      const records = recoverRecords(host);
+      const isDurable = (host.probe as RuntimeProbe).isDiskDurable();
+      const records = recoverRecords(host, isDurable);
+      const saved = host.disk.cell(SAVED).read();
+      // A sync doesn't cover what an earlier, failed sync has dropped, unless it's written again.
+      if (!isDurable && saved !== undefined) host.disk.cell(SAVED).write(saved);
       const state = { exposed: {} };
-      guests.set(state, new WasmGuest(module, node, host, epochMicros));
-      handle(state, { event: 'start', node, peers, options, records }, host);
+      guests.set(state, new WasmGuest(group, node, host));
+      handle(state, { event: 'start', node, peers, options, records, saved, isDurable }, host);
       return state;
     },
     onMessage: (state, message, from, host) => handle(state, { event: 'message', from: names[from]!, message }, host),
@@ -68,8 +82,8 @@ export function createWasmProgram(group: WasmGroup): NodeProgram<WasmState, Type
   };
 }
 
-/** Reads the log up to the first torn write. Rewrites the records, in case they weren't durable before the restart. */
-function recoverRecords({ disk }: Host): unknown[] {
+/** Reads the log up to the first torn write. Rewrites the records, unless they are known to be durable. */
+function recoverRecords({ disk }: Host, isDurable: boolean): unknown[] {
   const log = disk.log(RECORDS);
   const records: unknown[] = [];
   try {
@@ -78,11 +92,12 @@ function recoverRecords({ disk }: Host): unknown[] {
     if (!(error instanceof DiskError) || error.code !== 'ETORN') throw error;
     log.truncateFrom(records.length + 1);
   }
-  for (let index = 1; index <= records.length; index += 1) log.rewrite(index);
+  if (!isDurable) for (let index = 1; index <= records.length; index += 1) log.rewrite(index);
   return records;
 }
 
-function apply(effect: Effect, { exposed }: WasmState, host: Host, { names, messageTypes }: WasmGroup): void {
+function apply(effect: Effect, state: WasmState, host: Host, { names, messageTypes }: WasmGroup): void {
+  const { exposed } = state;
   const refuse = (problem: string): never => {
     throw new GuestError(`${names[host.id]} ${problem}`);
   };
@@ -95,12 +110,22 @@ function apply(effect: Effect, { exposed }: WasmState, host: Host, { names, mess
         refuse(`sent the unknown message type '${message.type}': add it to \`messageTypes\` in wasmNode()`);
       return host.send(names.indexOf(to), message);
     }
-    case 'timer':
-      return void host.after(effect.afterMicros, { type: 'timer', name: effect.name } as WasmTimer);
+    case 'timer': {
+      const { name, afterMicros } = effect;
+      const { timers } = guests.get(state)!;
+      if (timers.has(name) && host.resetTimer(timers.get(name)!, afterMicros)) return;
+      return void timers.set(name, host.after(afterMicros, { type: 'timer', name } as WasmTimer));
+    }
     case 'append':
       return void host.disk.log(RECORDS).append(effect.record);
+    case 'save':
+      return host.disk.cell(SAVED).write(effect.value);
     case 'sync':
       return host.whenDurable({ type: 'synced' });
+    case 'warn': {
+      const finding = { subject: effect.name, expected: 'no warnings', seen: `on ${names[host.id]}, ${effect.text}` };
+      return (host.probe as RuntimeProbe).report({ ...finding, rule: 'node/warning', isWarning: true });
+    }
     case 'expose':
       exposed[effect.name] = effect.value;
       return;

@@ -91,6 +91,8 @@ export interface RuntimeProbe extends Probe {
   isDiskClean(): boolean;
   /** Whether a fault has made one of the node's file operations fail since it last booted. */
   hasHadDiskError(): boolean;
+  /** Whether everything that the node can read would survive a power loss. False after any disk error, to be safe. */
+  isDiskDurable(): boolean;
   /** Completes the node's blocking syncs now. Call this when the program does something that can't wait for them. */
   finishBlockingSyncs(): void;
   /** Sends the messages whose sync has finished, and drops such notifications. Call this when the program exits. */

@@ -12,6 +12,7 @@ export const RULES = [
   'run/has-events',
   'run/complete',
   'run/exchanges-end',
+  'node/warning',
 ] as const;
 
 // oxlint-disable-next-line typescript/no-redundant-type-constituents -- empty until another package adds to it

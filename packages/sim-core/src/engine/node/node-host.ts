@@ -335,6 +335,10 @@ class HostProbe implements RuntimeProbe {
     return this.#node.diskErrorBoot === this.#node.bootCount;
   }
 
+  isDiskDurable(): boolean {
+    return this.isDiskClean() && this.#node.diskErrorBoot < 0;
+  }
+
   isDiskClean(): boolean {
     return this.#node.disk.isClean;
   }

@@ -1,0 +1,3 @@
+module barksim
+
+go 1.27
