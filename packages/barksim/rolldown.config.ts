@@ -102,6 +102,8 @@ const FOLDERS = {
   gallery: { folder: '../gallery/entries', files: '*/*' },
   exercises: { folder: '../course/exercises', files: '*/*' },
   templates: { folder: '../onboarding/templates', files: '*' },
+  go: { folder: '../processes/go', files: '*' },
+  labs: { folder: '../servers/labs', files: '*' },
   // The binaries are added at packing time, outside the cached build.
   native: { folder: '../servers/native', files: '**/*.{c,h,ld}' },
 };
@@ -111,6 +113,8 @@ const MOVED_PATHS = [
   { module: /exercise-files\.js$/, from: '../exercises/', to: './exercises/' },
   { module: /onboarding.dist.init.templates\.js$/, from: '../../templates/', to: './templates/' },
   { module: /supervised.native\.js$/, from: '../../native/', to: './native/' },
+  { module: /wasm-node\.js$/, from: '../../go/', to: './go/' },
+  { module: /build-lab\.js$/, from: '../../labs/', to: './labs/' },
   // See `COMMON_JS_ENTRIES`.
   { module: /onboarding.dist.record.session\.js$/, from: '../../dist/record/recorder.js', to: './recorder.cjs' },
 ];

@@ -39,7 +39,13 @@ export const PROGRAM_OPTIONS = {
     type: 'string',
     describe: 'Test a Maelstrom program with this workload: echo, unique-ids, broadcast, g-counter or lin-kv',
   },
-  nodes: { group, coerce: asInteger(1, MAX_NODES), describe: 'Number of nodes for --maelstrom' },
+  lab: {
+    group,
+    type: 'string',
+    conflicts: 'maelstrom',
+    describe: "Test the Raft in a folder with MIT's 6.5840 labs, up to this part: A, B, C or D",
+  },
+  nodes: { group, coerce: asInteger(1, MAX_NODES), describe: 'Number of nodes for --maelstrom or --lab' },
   env: { ...REPEATABLE, describe: 'Set an environment variable in every process, such as PEERS=n1,n2 (repeatable)' },
   stub: { ...REPEATABLE, describe: 'Never let faults stop this host, for example because it is a client (repeatable)' },
   faults: {
@@ -105,7 +111,7 @@ async function readArguments(
   words: readonly string[],
   args: ProgramArguments,
 ): Promise<string | Programs> {
-  if (args.maelstrom !== undefined) return programsOf(words, args);
+  if ((args.maelstrom ?? args.lab) !== undefined) return programsOf(words, args);
   const [first, second] = words as [string, string?];
   const areScenarios = await Promise.all(words.map((word) => isScenario(directory, word, word === first)));
   if (second === undefined && areScenarios[0] === true) return first;
@@ -141,14 +147,16 @@ function withHostName(word: string): string {
 }
 
 function programsOf(words: readonly string[], args: ProgramArguments): Programs {
-  const { maelstrom, nodes, env, stub, faults, duration, disable } = args;
-  if (maelstrom === undefined) refuseOptions(args, ['nodes'], 'is only for --maelstrom');
-  else refuseOptions(args, ['stub', 'disable'], 'cannot be used with --maelstrom');
+  const { maelstrom, lab, nodes, env, stub, faults, duration, disable } = args;
+  const areProcesses = maelstrom === undefined && lab === undefined;
+  if (areProcesses) refuseOptions(args, ['nodes'], 'is only for --maelstrom and --lab');
+  if (maelstrom !== undefined) refuseOptions(args, ['stub', 'disable'], 'cannot be used with --maelstrom');
+  if (lab !== undefined) refuseOptions(args, ['stub', 'disable', 'faults'], 'cannot be used with --lab');
   const invalid = env?.find((definition) => definition.indexOf('=') < 1);
   if (invalid !== undefined) throw new UsageError(`invalid --env ${JSON.stringify(invalid)}: expected NAME=VALUE`);
   // Make sure that a single program file isn't mistaken for a scenario when the user runs a printed command.
-  const files = words.length === 1 && maelstrom === undefined ? words.map(withHostName) : words;
-  return { files, maelstrom, nodes, env, stub, faults, duration, disable };
+  const files = words.length === 1 && areProcesses ? words.map(withHostName) : words;
+  return { files, maelstrom, lab, nodes, env, stub, faults, duration, disable };
 }
 
 async function withNamed(
@@ -164,6 +172,7 @@ async function withNamed(
       terminal: { ...terminal, namedScenario: { option: '--programs', words: wordsOfPrograms(named) } },
     };
   refuseOptions(args, ['duration'], "is only for program files: set the scenario's `duration`, or run it with --until");
+  refuseOptions(args, ['lab'], "needs your checkout's folder, as in `--programs ../6.5840 --lab C`");
   refuseOptions(
     args,
     ['maelstrom', 'nodes', 'env', 'stub', 'faults', 'disable'],

@@ -14,6 +14,7 @@ const DEFAULT_DURATION = 10 * SECOND;
 export async function createProgramsScenario(programs: Programs): Promise<Scenario> {
   if (programs.maelstrom !== undefined)
     return (await import('./maelstrom-program.ts')).createMaelstromScenario(programs.maelstrom, programs);
+  if (programs.lab !== undefined) return (await import('./lab-program.ts')).createLabScenario(programs.lab, programs);
   const { files, env = [], faults, duration, disable = [], stub: stubs = [] } = programs;
   const nodes = readProcesses(files, Object.fromEntries(env.map(splitVariable)));
   for (const host of stubs) {
@@ -35,8 +36,9 @@ function readProcesses(words: readonly string[], env: Readonly<Record<string, st
     const [, typedNames, file] = /^(?:([^=]*)=)?(.+)$/.exec(word) ?? [];
     if (file === undefined)
       throw new UsageError(`invalid process ${JSON.stringify(word)}: expected NAMES=FILE, such as n1,n2=src/server.ts`);
-    if (!fs.existsSync(file) || fs.statSync(file).isDirectory())
-      throw new UsageError(`unknown program file ${file}: no such file in ${process.cwd()}`);
+    if (!fs.existsSync(file)) throw new UsageError(`unknown program file ${file}: no such file in ${process.cwd()}`);
+    if (fs.statSync(file).isDirectory())
+      throw new UsageError(`${file} is a folder: expected a program file, or --lab PART if it's a 6.5840 checkout`);
     for (const name of (typedNames ?? path.parse(file).name).split(',')) {
       if (!/^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/i.test(name))
         throw new UsageError(`invalid name ${JSON.stringify(name)} in ${word}: expected a host name such as n1`);

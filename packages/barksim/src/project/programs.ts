@@ -15,7 +15,9 @@ export interface Programs {
   readonly stub: readonly string[] | undefined;
   /** A Maelstrom workload. If set, `files` holds a single command and its arguments. */
   readonly maelstrom?: string | undefined;
-  /** The number of nodes that run the Maelstrom command. */
+  /** The last finished part of the 6.5840 Raft lab, such as `C`. If set, `files` holds the checkout's folder. */
+  readonly lab?: string | undefined;
+  /** The number of nodes that run the Maelstrom command or the lab's Raft. */
   readonly nodes?: number | undefined;
 }
 
@@ -29,10 +31,11 @@ export function splitVariable(definition: string): [name: string, value: string]
 
 /** Returns the arguments of a command that runs these programs again. Credentials are masked. */
 export function wordsOfPrograms(programs: Programs): string[] {
-  const { files, maelstrom, nodes, env = [], faults, duration, disable = [], stub = [] } = programs;
+  const { files, maelstrom, lab, nodes, env = [], faults, duration, disable = [], stub = [] } = programs;
   return [
     ...files,
     ...(maelstrom === undefined ? [] : ['--maelstrom', maelstrom]),
+    ...(lab === undefined ? [] : ['--lab', lab]),
     ...(nodes === undefined ? [] : ['--nodes', String(nodes)]),
     ...env.map(splitVariable).flatMap(([name, value]) => ['--env', `${name}=${maskVariable(name, value)}`]),
     ...(faults === undefined ? [] : ['--faults', faults.join(',') || 'none']),

@@ -1,0 +1,136 @@
+//go:build go1.27
+
+package main
+
+// This file reads applyCh. It reports mistakes that one server can see, and exposes the applied commands so that
+// lab-checks.ts can compare the servers.
+
+import (
+	"bytes"
+	"encoding/gob"
+	"fmt"
+	"reflect"
+
+	"lab/barksim"
+)
+
+// mistakes describes the first message on applyCh that was wrong.
+type mistakes struct {
+	Order    string `json:"order,omitempty"`
+	Snapshot string `json:"snapshot,omitempty"`
+}
+
+var hasReported bool
+
+func report(found mistakes) {
+	if !hasReported {
+		hasReported = true
+		barksim.Expose("mistakes", found)
+	}
+}
+
+type stateMachine struct {
+	commands []any            // The command with index i is at i-1.
+	offset   int              // Makes the servers take their snapshots at different indexes, as in the next lab.
+	promised map[string]int   // The index that Start returned for each command that it accepted.
+	fields   map[string][]int // The positions of ApplyMsg's fields, because looking them up by name is slow.
+}
+
+func newStateMachine(offset int) *stateMachine {
+	barksim.Expose("mistakes", mistakes{})
+	barksim.Expose("snapshotIndex", 0)
+	barksim.Expose("hasTakenSnapshot", false)
+	machine := &stateMachine{offset: offset, promised: map[string]int{}}
+	machine.show(0)
+	return machine
+}
+
+func (m *stateMachine) apply(rf server, applyMsg any) {
+	message := reflect.ValueOf(applyMsg)
+	if m.fields == nil {
+		m.fields = map[string][]int{}
+		for _, field := range reflect.VisibleFields(message.Type()) {
+			m.fields[field.Name] = field.Index
+		}
+	}
+	field := func(name string) reflect.Value { return message.FieldByIndex(m.fields[name]) }
+	number := func(name string) int { return int(field(name).Convert(reflect.TypeFor[int]()).Int()) }
+	if field("SnapshotValid").Bool() {
+		m.install(rf, number("SnapshotTerm"), number("SnapshotIndex"), field("Snapshot").Bytes())
+	} else if field("CommandValid").Bool() {
+		m.execute(rf, number("CommandIndex"), field("Command").Interface())
+	}
+}
+
+func (m *stateMachine) execute(rf server, index int, command any) {
+	last := len(m.commands)
+	if index == last+1 {
+		if promised, isOwn := m.promised[fmt.Sprint(command)]; isOwn && promised != index {
+			text := fmt.Sprintf("applyCh delivers %q at index %d, but Start returned index %d", command, index, promised)
+			report(mistakes{Order: text})
+		}
+		m.commands = append(m.commands, command)
+		m.show(last)
+		if options.SnapshotInterval > 0 && (index+m.offset)%options.SnapshotInterval == 0 {
+			barksim.Expose("hasTakenSnapshot", true)
+			rf.Snapshot(index, m.snapshot())
+		}
+		return
+	}
+	text := fmt.Sprintf("applyCh delivers %#v at index %d after index %d", command, index, last)
+	if index > last || (index > 0 && !reflect.DeepEqual(command, m.commands[index-1])) {
+		report(mistakes{Order: text})
+	} else {
+		// Some of the lab's tests allow this, and a service can skip the command.
+		barksim.Warn("a command is applied twice", text)
+	}
+}
+
+func (m *stateMachine) install(rf server, term, index int, snapshot []byte) {
+	old, canAsk := rf.(interface{ CondInstallSnapshot(int, int, []byte) bool })
+	if options.AsksToInstall && canAsk && !old.CondInstallSnapshot(term, index, snapshot) {
+		return
+	}
+	if last := len(m.commands); index < last {
+		// The lab's text forbids this, but its tests allow it.
+		barksim.Warn("a snapshot undoes commands", fmt.Sprintf("applyCh delivers snapshot %d after index %d", index, last))
+	}
+	if m.restore(snapshot) && len(m.commands) != index {
+		text := "applyCh delivers the snapshot for index %d with SnapshotIndex %d"
+		report(mistakes{Snapshot: fmt.Sprintf(text, len(m.commands), index)})
+	}
+}
+
+// snapshot starts with the last index, as in the lab's tester, because some solutions read it.
+func (m *stateMachine) snapshot() []byte {
+	var buffer bytes.Buffer
+	encoder := gob.NewEncoder(&buffer)
+	check(encoder.Encode(len(m.commands)))
+	check(encoder.Encode(m.commands))
+	return buffer.Bytes()
+}
+
+// restore reports whether the snapshot is readable.
+func (m *stateMachine) restore(snapshot []byte) bool {
+	decoder := gob.NewDecoder(bytes.NewReader(snapshot))
+	var index int
+	var commands []any
+	if decoder.Decode(&index) != nil || decoder.Decode(&commands) != nil {
+		text := "Raft returns a snapshot of %d bytes that was never passed to Snapshot()"
+		report(mistakes{Snapshot: fmt.Sprintf(text, len(snapshot))})
+		return false
+	}
+	m.commands = commands
+	barksim.Expose("snapshotIndex", index)
+	m.show(0)
+	return true
+}
+
+// show exposes all but the first keep commands.
+func (m *stateMachine) show(keep int) {
+	var texts []string
+	for _, command := range m.commands[keep:] {
+		texts = append(texts, fmt.Sprint(command))
+	}
+	barksim.Splice("applied", keep, texts)
+}

@@ -1,0 +1,111 @@
+/** The checks that only need the lab's public API. They read the values that `packages/servers/labs` exposes. */
+import { always, MILLISECOND, observer, type Check, type NodeView } from '@barksim/authoring';
+import { checkOf } from '@barksim/authoring/internal';
+import type { RaftView } from '@barksim/authoring/raft';
+import type { WasmState } from '@barksim/processes/wasm';
+import type { NodeId } from '@barksim/sim-core';
+
+export interface Exposed {
+  readonly raft?: RaftView;
+  /** The commands in the state machine. A command such as `n2a-1500` ends with the millisecond of its `Start` call. */
+  readonly applied?: readonly string[];
+  /** The index of the last snapshot that the state machine has loaded, or 0. */
+  readonly snapshotIndex?: number;
+  /** Whether the state machine has called `Snapshot` since the last boot. */
+  readonly hasTakenSnapshot?: boolean;
+  readonly hasSavedSnapshot?: boolean;
+  readonly mistakes?: { readonly order?: string; readonly snapshot?: string };
+  /** Where the goroutines are waiting, if Raft's lock has been held for a second. */
+  readonly blockedAt?: readonly string[] | null;
+}
+
+type Server = NodeView<WasmState<Exposed>>;
+type Views = { readonly n: readonly Server[] };
+
+const AGREEMENT = 'servers apply the same commands';
+
+/** Also detects a lost command, because the next command to be committed takes its index. */
+export const sameCommands: Check = observer(
+  (view, report) => {
+    let first: { command: string; node: NodeId; eventIndex: number }[] = [];
+    return {
+      afterEvent(node) {
+        const { applied = [] }: Exposed = (node < 0 ? undefined : view.stateOf(node))?.exposed ?? {};
+        for (const [at, command] of applied.entries()) {
+          const earlier = (first[at] ??= { command, node, eventIndex: view.eventCount });
+          if (earlier.command === command) continue;
+          const seen =
+            `${view.nameOf(node)} applies "${command}" at index ${at + 1}, ` +
+            `but ${view.nameOf(earlier.node)} applied "${earlier.command}" there`;
+          const nodes = [...new Set([node, earlier.node])];
+          const expected = 'an applied command is never lost or replaced';
+          return report.violation(AGREEMENT, expected, seen, nodes, { evidence: earlier.eventIndex });
+        }
+      },
+      save: () => first,
+      load: (saved) => void (first = saved),
+    };
+  },
+  { [AGREEMENT]: 'disagreement' },
+);
+
+export const inOrder: Check = withoutMistake('applyCh delivers commands in order', 'order');
+export const correctSnapshots: Check = withoutMistake('snapshots are correct', 'snapshot');
+
+function withoutMistake(name: string, field: 'order' | 'snapshot'): Check {
+  return always({ name, harm: 'impossible-result' }, ({ n: servers }: Views) => {
+    const server = servers.find(({ state }) => state?.exposed.mistakes?.[field] !== undefined);
+    return server === undefined || `on ${server.name}, ${server.state.exposed.mistakes![field]}`;
+  });
+}
+
+export const electsLeader: Check = checkRecovery('the servers agree on a leader after the faults', (servers) => {
+  const views = servers.map(({ name, state }) => ({ name, ...state?.exposed.raft }));
+  const leader = views.find(({ role }) => role === 'leader');
+  if (leader === undefined) return 'no server is the leader';
+  const other = views.find(({ term }) => term !== leader.term);
+  return other && `${leader.name} leads term ${leader.term}, but ${other.name} is in term ${other.term}`;
+});
+
+export const appliesNewCommand: Check = checkRecovery(
+  'every server applies a new command after the faults',
+  (servers, faultsEndMicros) => {
+    const isNew = (command: string): boolean => Number(command.split('-')[1]) * MILLISECOND >= faultsEndMicros;
+    const stuck = servers.find(({ state }) => state?.exposed.applied?.some(isNew) !== true);
+    if (stuck === undefined) return undefined;
+    const leader = servers.find(({ state }) => state?.exposed.raft?.role === 'leader');
+    if (leader === undefined) return 'no server is the leader';
+    if (servers.some(({ state }) => state?.exposed.applied?.[0] !== undefined))
+      return `${stuck.name} is stuck at index ${stuck.state?.exposed.applied?.length ?? 0}, and ${leader.name} leads`;
+    return "no server has applied any command. If you haven't reached log replication yet, use --lab A";
+  },
+);
+
+export const savesSnapshots: Check = checkRecovery('the servers save their snapshots', (servers) => {
+  const caller = servers.find(({ state }) => state?.exposed.hasTakenSnapshot);
+  if (caller === undefined || servers.some(({ state }) => state?.exposed.hasSavedSnapshot)) return undefined;
+  return `Snapshot() was called on ${caller.name}, but no persister has one. If you're still in part C, use --lab C`;
+});
+
+function checkRecovery(
+  name: string,
+  findProblem: (servers: readonly Server[], faultsEndMicros: number) => string | undefined,
+): Check {
+  return checkOf({
+    name,
+    isChecked: 'eventually',
+    check({ n: servers }: Views, _moment, { faultsEndMicros }) {
+      const seen = findDeadlock(servers) ?? findProblem(servers, faultsEndMicros);
+      return seen === undefined ? undefined : { seen };
+    },
+  });
+}
+
+function findDeadlock(servers: readonly Server[]): string | undefined {
+  const blocked = servers.find(({ state }) => Array.isArray(state?.exposed.blockedAt));
+  const places = blocked?.state.exposed.blockedAt!.join(', ');
+  return (
+    blocked &&
+    `${blocked.name} seems deadlocked, because its lock is never released. Goroutines are blocked at ${places}`
+  );
+}

@@ -1,0 +1,117 @@
+/** Fuzzes an unmodified solution to the Raft lab of MIT's 6.5840 (formerly 6.824). */
+import { defineScenario, MILLISECOND, SECOND, type Micros, type Scenario } from '@barksim/authoring';
+import { raftKit, type RaftView } from '@barksim/authoring/raft';
+import { wasmNode, type WasmState } from '@barksim/processes/wasm';
+import { ScenarioError, type FaultKind, type RandomStream } from '@barksim/sim-core';
+import { buildLab } from './build-lab.ts';
+import { listHandlers, raftHas, readCheckout } from './lab-checkout.ts';
+import {
+  appliesNewCommand,
+  correctSnapshots,
+  electsLeader,
+  inOrder,
+  sameCommands,
+  savesSnapshots,
+  type Exposed,
+} from './lab-checks.ts';
+import { labStory } from './lab-story.ts';
+
+/** The lab's parts: elections, log replication, persistence and snapshots. Each includes the earlier ones. */
+export const LAB_PARTS = ['A', 'B', 'C', 'D'] as const;
+
+export interface LabOptions {
+  readonly name: string;
+  /** The repository, its `src` folder or Raft's folder. */
+  readonly folder: string;
+  readonly part: (typeof LAB_PARTS)[number];
+  /** Default: three, and sometimes five. */
+  readonly nodeCount?: number | undefined;
+  /** How long to inject faults. Default: 6 s. */
+  readonly faultsMicros?: Micros | undefined;
+  /** Each server's environment variables. Default: none. */
+  readonly env?: Readonly<Record<string, string>>;
+  /** Called before compiling, which takes a few seconds. */
+  readonly onBuild?: () => void;
+}
+
+/** Drawn for each run. `packages/servers/labs/main.go` explains all but the number of servers. */
+interface Settings {
+  readonly count: number;
+  readonly callTimeoutMillis: number;
+  readonly pauseMillis: number;
+  readonly snapshotInterval: number;
+  readonly slackMillis: number;
+}
+
+/** The lab's network never duplicates a message, and its clocks and disks are perfect. */
+const NETWORK_FAULTS: readonly FaultKind[] = [
+  'partition',
+  'one-way-partition',
+  'loss',
+  'slow-link',
+  'reorder',
+  'late-delivery',
+  'pause',
+];
+
+const DEFAULT_FAULTS_MICROS: Micros = 6 * SECOND;
+/** A typical election timeout, given that the lab allows ten heartbeats per second. */
+const ELECTION_TIMEOUT = '400ms';
+const START_DATE = new Date('2025-01-01T00:00:00Z');
+
+/** Throws ScenarioError if the folder has no lab, Go is missing or too old, or the code doesn't compile. */
+export function labScenario(options: LabOptions): Scenario {
+  const { name, folder, part, nodeCount, faultsMicros, env = {}, onBuild = () => {} } = options;
+  const checkout = readCheckout(folder);
+  const file = buildLab(checkout, onBuild);
+  const messageTypes = listHandlers(checkout).flatMap((method) => [method, `${method}Reply`]);
+  const until = faultsMicros ?? DEFAULT_FAULTS_MICROS;
+  const hasCommands = part >= 'B';
+  const hasCrashes = part >= 'C';
+  const hasSnapshots = part >= 'D';
+  const hasView = raftHas(checkout, /\) BarksimView\(/);
+  if (!hasView && raftHas(checkout, /\) BarksimView\(/i))
+    throw new ScenarioError(`the view in ${checkout.root} is misspelled: expected a method named BarksimView`);
+  const view = hasCommands ? {} : { view: readElectionView };
+  const fixed = {
+    startMillis: START_DATE.getTime(),
+    faultsEndMillis: Math.floor(until / MILLISECOND),
+    asksToInstall: checkout.sources.get(`${checkout.raft}/config.go`)?.includes('.CondInstallSnapshot(') === true,
+  };
+  const settings = (random: RandomStream): Settings => ({
+    count: nodeCount ?? random.pick([3, 3, 3, 5]),
+    callTimeoutMillis: random.pick([100, 1_000, 3_000]),
+    pauseMillis: hasCommands ? random.pick([100, 300, 1_000, 2_000]) : 0,
+    snapshotInterval: hasSnapshots ? random.pick([0, 3, 10]) : 0,
+    slackMillis: random.pick([0, 25, 25, 25, 25, 25, 25, 25]),
+  });
+  return defineScenario({
+    name,
+    settings,
+    nodes: ({ count, ...drawn }) => ({
+      n: [count, wasmNode(file, { messageTypes, env, options: { ...fixed, ...drawn } })],
+    }),
+    startDate: START_DATE,
+    faults: { kinds: hasCrashes ? ['crash', ...NETWORK_FAULTS] : NETWORK_FAULTS, until },
+    duration: until,
+    recoversWithin: '30s',
+    checks: [
+      raftKit({ group: 'n', ...view, viewLags: true, termOf, electionTimeout: ELECTION_TIMEOUT, ...labStory(hasView) }),
+      ...(hasCommands ? [sameCommands, inOrder, appliesNewCommand] : [electsLeader]),
+      ...(hasSnapshots ? [correctSnapshots, savesSnapshots] : []),
+    ],
+  });
+}
+
+/** Leaves out the log, whose rules could never be tested without commands. */
+function readElectionView({ exposed: { raft } }: WasmState<Exposed>): RaftView | undefined {
+  return raft && { term: raft.term, role: raft.role, ...(raft.votedFor !== undefined && { votedFor: raft.votedFor }) };
+}
+
+function termOf(entry: { readonly Term?: number; readonly term?: number; readonly Command?: unknown }): number {
+  const term = entry.Term ?? entry.term;
+  const isDummy = term === 0 && entry.Command === null;
+  if (term !== undefined && !isDummy) return term;
+  const expected = isDummy ? 'a log without its dummy entry' : 'a field named Term';
+  throw new ScenarioError(`BarksimView() returned the log entry ${JSON.stringify(entry)}: expected ${expected}`);
+}

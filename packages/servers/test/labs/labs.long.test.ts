@@ -1,0 +1,155 @@
+/** Fuzzes programs with the API of the 6.5840 Raft lab. Nothing here comes from the course. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { callFromEventLoop, NO_FAULTS, runSeed, type RunReport, type Scenario } from '@barksim/sim-core';
+import { needGo } from '../../../../testing/need-go.ts';
+import { sized, temporaryFolder } from '../../../../testing/test-kit.ts';
+import { labScenario, type LabOptions } from '../../src/labs/lab-scenario.ts';
+
+beforeEach(needGo);
+
+const read = (name: string): string => fs.readFileSync(new URL(name, import.meta.url), 'utf8');
+const TINY = read('tiny.go');
+const LIBRARY = read('library.go');
+
+/** Returns a new repository in the layout that the course used until 2024. */
+function checkOut(program: string): string {
+  const folder = temporaryFolder('barksim-checkout-');
+  fs.cpSync(new URL('checkout', import.meta.url), path.join(folder, 'src'), { recursive: true });
+  fs.writeFileSync(path.join(folder, 'src/raft/raft.go'), program);
+  return folder;
+}
+
+function scenarioOf(folder: string, part: LabOptions['part'], more: Partial<LabOptions> = {}): Scenario {
+  return labScenario({ name: 'test/lab', folder, part, nodeCount: 3, ...more });
+}
+
+async function run(scenario: Scenario, seed: string = NO_FAULTS): Promise<RunReport & { notes: string[] }> {
+  const notes: string[] = [];
+  const report = await callFromEventLoop(() =>
+    runSeed(scenario, seed, { trace: ({ kind, data }) => kind === 'note' && notes.push(String(data)) }),
+  );
+  return { ...report, notes };
+}
+
+describe('a tiny program', () => {
+  const runTiny = (part: LabOptions['part'], mistake: string) =>
+    run(scenarioOf(checkOut(TINY), part, { env: { MISTAKE: mistake } }));
+  const lineOf = (text: string): string => `raft/raft.go:${TINY.split(text)[0]!.split('\n').length}`;
+
+  it.for([
+    ['A', 'all-lead', 'raft/election-safety', /n1.* n2|n2.* n1/],
+    ['A', 'panics', 'node/no-exception', `panics at 6.5840/${lineOf('_ = peers')}: runtime error: index out of range`],
+    ['A', 'deadlocks', 'the servers agree on a leader after the faults', `${lineOf('<-make').slice(5)} (chan receive)`],
+    ['B', 'applies-alone', 'servers apply the same commands', /applies "n\d.*" at index 1, but n\d applied/],
+    ['B', 'skips-index', 'applyCh delivers commands in order', 'delivers <nil> at index 2 after index 0'],
+    ['B', 'miscounts', 'applyCh delivers commands in order', 'at index 1, but Start returned index 2'],
+    ['B', 'none', 'every server applies a new command after the faults', 'use --lab A'],
+    ['D', 'only-applies', 'the servers save their snapshots', 'Snapshot() was called on n1, but no persister has one'],
+    ['D', 'invents-snapshot', 'snapshots are correct', 'a snapshot of 4 bytes that was never passed to Snapshot()'],
+  ] as const)('in part %s with the mistake %s violates "%s"', async ([part, mistake, property, seen]) => {
+    const [violation] = (await runTiny(part, mistake)).violations;
+    expect(violation?.property).toBe(property);
+    expect(violation!.seen).toMatch(seen);
+  });
+
+  it('passes part A without replicating anything', async () => {
+    expect(await runTiny('A', 'none')).toMatchObject({ verdict: 'pass', remarks: [] });
+  });
+
+  it('gets a warning for a busy loop, which lets the other goroutines run', async () => {
+    const { verdict, remarks } = await runTiny('A', 'spins');
+    expect(verdict).toBe('pass');
+    expect(JSON.stringify(remarks)).toContain(`busy loop at ${lineOf('for rf.index')}`);
+  });
+
+  it('has its log file shown as notes', async () => {
+    expect(await runTiny('A', 'logs')).toMatchObject({ verdict: 'pass', notes: Array(3).fill('to a file') });
+  });
+
+  it("loses unexported fields and zero values in a call, but keeps an interface's type", async () => {
+    const { notes } = await runTiny('A', 'calls');
+    expect([...new Set(notes)]).toEqual(['{7 0 text}', '{7 0 1s}', '{7 0 1m0s}']);
+  });
+});
+
+describe('etcd/raft behind the API', () => {
+  async function findViolation(program: string, seeds: number): Promise<string | undefined> {
+    const scenario = scenarioOf(checkOut(program), 'D');
+    for (let seed = 0; seed < seeds; seed += 1) {
+      const { verdict, violations } = await run(scenario, String(seed));
+      if (verdict !== 'pass') return violations[0]?.property ?? verdict;
+    }
+    return undefined;
+  }
+
+  it('passes', async () => {
+    expect(await findViolation(LIBRARY, sized(8, 200))).toBeUndefined();
+  });
+
+  it("isn't asked to test its log in part A", async () => {
+    const { verdict, tested } = await run(scenarioOf(checkOut(LIBRARY), 'A'));
+    expect(verdict).toBe('pass');
+    expect(Object.keys(tested.checks)).not.toContain('raft/log-matching');
+  });
+
+  it('fails if it never saves', async () => {
+    const forgetful = LIBRARY.replace('rf.persister.Save(state, snapshot)', '_, _ = state, snapshot');
+    expect(await findViolation(forgetful, 20)).toMatch(/^raft\/|^node\/no-exception$/);
+  });
+});
+
+describe('a checkout', () => {
+  it('stays unchanged, and is only compiled again after an edit', () => {
+    const folder = checkOut(`${TINY}// ${crypto.randomUUID()}\n`);
+    const before = fs.readdirSync(folder, { recursive: true });
+    const onBuild = vi.fn<() => void>();
+    for (const inside of ['.', 'src', 'src/raft']) scenarioOf(path.join(folder, inside), 'A', { onBuild });
+    expect(onBuild).toHaveBeenCalledTimes(1);
+    fs.appendFileSync(path.join(folder, 'src/raft/raft.go'), 'var unfinished =');
+    expect(() => scenarioOf(folder, 'A')).toThrow(/cannot compile the lab .*checkout-\w+\/src\/raft\/raft\.go:\d+/s);
+    expect(fs.readdirSync(folder, { recursive: true })).toEqual(before);
+  });
+
+  it('gives the same run after it has been compiled again in another folder', async () => {
+    const fingerprintOfCopy = async (): Promise<string> => {
+      vi.stubEnv('BARKSIM_CACHE', temporaryFolder('barksim-cache-'));
+      const onBuild = vi.fn<() => void>();
+      const { fingerprint } = await run(scenarioOf(checkOut(LIBRARY), 'D', { onBuild }), '1');
+      expect(onBuild).toHaveBeenCalledTimes(1);
+      return fingerprint;
+    };
+    expect(await fingerprintOfCopy()).toBe(await fingerprintOfCopy());
+  });
+
+  it('can have the layout of 2025, whose tester owns the persister and listens for Ctrl-C', async () => {
+    const folder = checkOut(
+      TINY.replace('"6.5840/labrpc"', '$&\n\t"6.5840/tester1"').replace('*Persister', '*tester.Persister'),
+    );
+    const move = (from: string, to: string): void =>
+      fs.renameSync(path.join(folder, 'src', from), path.join(folder, 'src', to));
+    move('raft', 'raft1');
+    fs.rmSync(path.join(folder, 'src/raft1/persister.go'));
+    fs.mkdirSync(path.join(folder, 'src/tester1'));
+    const imports = 'package tester\nimport ("os"; "os/signal")';
+    const listener = 'func init() {\n\tsignal.Notify(make(chan os.Signal, 1), os.Interrupt)\n}\n';
+    const persister = read('checkout/raft/persister.go').replace('package raft', imports);
+    fs.writeFileSync(path.join(folder, 'src/tester1/persister.go'), persister + listener);
+    expect((await run(scenarioOf(folder, 'A'))).verdict).toBe('pass');
+  });
+
+  it('is refused with an explanation if it has no lab', () => {
+    expect(() => scenarioOf(temporaryFolder('barksim-checkout-'), 'A')).toThrow('cannot find a Raft lab in');
+  });
+
+  it.for([
+    ['exit 127', 'cannot run go'],
+    ['echo go1.21.4', 'go1.21.4 is too old: expected Go 1.27 or later'],
+  ])('needs a better Go than `%s`', ([script, message]) => {
+    const tools = temporaryFolder('barksim-go-');
+    fs.writeFileSync(path.join(tools, 'go'), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
+    vi.stubEnv('PATH', tools);
+    expect(() => scenarioOf(checkOut(TINY), 'A')).toThrow(message);
+  });
+});

@@ -1,0 +1,91 @@
+// Package raft isn't Raft at all: server 0 always leads. The variable MISTAKE picks what else it does.
+package raft
+
+import (
+	"encoding/gob"
+	"fmt"
+	"os"
+	"sync"
+	"time"
+
+	"6.5840/labrpc"
+)
+
+type Raft struct {
+	mu      sync.Mutex
+	me      int
+	applyCh chan ApplyMsg
+	index   int
+}
+
+type Fields struct {
+	Zero   int
+	hidden int
+	Any    interface{}
+}
+
+var mistake = os.Getenv("MISTAKE")
+
+func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg) *Raft {
+	rf := &Raft{me: me, applyCh: applyCh}
+	go func() {
+		time.Sleep(time.Second)
+		switch mistake {
+		case "panics":
+			_ = peers[len(peers)]
+		case "deadlocks":
+			rf.mu.Lock()
+			applyCh <- <-make(chan ApplyMsg)
+		case "spins":
+			for rf.index <= len(peers)/2 { // Out of range.
+			}
+		case "skips-index":
+			applyCh <- ApplyMsg{CommandValid: true, CommandIndex: 2}
+		case "only-applies":
+			// The command's name says that it was started long after the faults.
+			for index := 1; index <= 10; index++ {
+				applyCh <- ApplyMsg{CommandValid: true, Command: "n1a-99999", CommandIndex: index}
+			}
+		case "invents-snapshot":
+			applyCh <- ApplyMsg{SnapshotValid: true, Snapshot: []byte("oops")}
+		case "logs":
+			file, _ := os.Create("debug.log")
+			fmt.Fprintln(file, "to a file")
+			file.Sync()
+			file.Stat()
+			file.Close()
+		case "calls":
+			gob.Register(time.Second)
+			for _, value := range []interface{}{"text", time.Second, time.Minute} {
+				reply := Fields{Zero: 7}
+				peers[me].Call("Raft.Echo", Fields{hidden: 1, Any: value}, &reply)
+				fmt.Println(reply)
+			}
+		}
+	}()
+	return rf
+}
+
+func (rf *Raft) Echo(args Fields, reply *Fields) {
+	*reply = args
+}
+
+func (rf *Raft) GetState() (int, bool) {
+	rf.mu.Lock()
+	defer rf.mu.Unlock()
+	return 1, rf.me == 0 || mistake == "all-lead"
+}
+
+func (rf *Raft) Start(command interface{}) (int, int, bool) {
+	if mistake == "applies-alone" {
+		rf.index++
+		rf.applyCh <- ApplyMsg{CommandValid: true, Command: command, CommandIndex: rf.index}
+	}
+	if mistake == "miscounts" && rf.me == 0 {
+		go func() { rf.applyCh <- ApplyMsg{CommandValid: true, Command: command, CommandIndex: 1} }()
+		return 2, 1, true
+	}
+	return 0, 0, false
+}
+
+func (rf *Raft) Snapshot(int, []byte) {}
