@@ -104,7 +104,7 @@ describe('a usage error prints one line', () => {
     ],
     [['record'], /^missing command; usage: `barksim record/],
     [['run', 'absent.js'], /^cannot load absent\.js: no such file; expected a scenario, or .* api=server\.js$/],
-    [['run', 'a.js', 'b.js', '--nodes', '100'], /^--nodes is only for --maelstrom$/],
+    [['run', 'a.js', 'b.js', '--nodes', '100'], /^--nodes is only for --maelstrom and --lab$/],
     [['run', 'a.js', 'b.js', '--nodes', '101'], /^invalid --nodes "101": expected an integer from 1 to 100$/],
     [['run', 'a.js', 'b.js', '--env', '=1'], /^invalid --env "=1": expected NAME=VALUE$/],
     [['run', './kv', '--maelstrom', 'echo', '--stub', 'a'], /^--stub cannot be used with --maelstrom$/],
