@@ -49,6 +49,8 @@ export class TriggerController {
   /** The triggered delay faults, each with the node that fired its trigger. */
   #delays: { readonly node: NodeId; readonly until: Micros; readonly extraMicros: Micros }[] = [];
   #lastStartMicros: Micros = 0;
+  /** The event in which a trigger last fired. */
+  #lastFiredInEvent = -1;
   #optionalFaultCount = 0;
 
   /** Throws ContractError if a trigger is invalid. */
@@ -139,21 +141,23 @@ export class TriggerController {
   }
 
   #onMoment({ trigger, occurredAt }: Watch, node: NodeId, occurrence: unknown): void {
-    const { nowMicros, streams } = this.#world;
+    const { nowMicros, streams, view } = this.#world;
     const { ppm, rareMicros = 0, calmMicros = 0, fromMicros = 0 } = trigger;
     const isRare = nowMicros - (occurredAt.get(occurrence) ?? -Infinity) >= rareMicros;
     if (rareMicros > 0) occurredAt.set(occurrence, nowMicros);
-    // This also ensures that at most one fault is waiting to start.
-    if (!isRare || nowMicros < Math.max(this.#lastStartMicros, fromMicros) + calmMicros) return;
+    const joinsOther = trigger.isStacked === true && this.#lastFiredInEvent === view.eventCount;
+    // This also ensures that only one event's faults are waiting to start.
+    const earliestMicros = joinsOther ? fromMicros : Math.max(this.#lastStartMicros, fromMicros) + calmMicros;
+    if (!isRare || nowMicros < earliestMicros) return;
     // Use separate streams, so that removing one trigger rarely changes the outcomes of the others.
     const random = streams.stream(`triggers/${trigger.when}/${trigger.fault.kind}`);
     if (ppm === undefined || random.chance(ppm)) this.#fire(trigger, node, random);
   }
 
   #fire(trigger: AnyTrigger, node: NodeId, random: RandomStream): void {
-    const { faults, nowMicros } = this.#world;
+    const { faults, nowMicros, view } = this.#world;
     const { lastsMicros = Infinity, delayMicros = 0, endsOthers = false, isOptional = false } = trigger;
-    const at = nowMicros + delayMicros + 2 * STEP_MICROS;
+    const at = Math.max(nowMicros, this.#lastStartMicros) + delayMicros + 2 * STEP_MICROS;
     if (at >= this.#endMicros || faults.core !== null) return;
     if (isOptional && this.#optionalFaultCount === MAX_OPTIONAL_FAULTS) return;
     if (endsOthers) for (const position of this.#added.splice(0)) faults.endEarly(position, at - STEP_MICROS);
@@ -162,6 +166,7 @@ export class TriggerController {
     const hasEnd = until < Infinity && this.#kinds.get(trigger.fault.kind)!.isMomentary !== true;
     this.#added.push(faults.add({ ...this.#resolveTargets(trigger, node, random), at, ...(hasEnd && { until }) }));
     this.#lastStartMicros = at;
+    this.#lastFiredInEvent = view.eventCount;
     if (isOptional) this.#optionalFaultCount += 1;
     else this.#world.results.tally.countCheck(TRIGGER_CHECK + trigger.when);
     this.#world.results.tally.sometimes(`trigger/${trigger.when}`);

@@ -43,6 +43,11 @@ export interface TriggerOf<F> {
   /** Whether to end all previously triggered faults before starting this one. Default: false. */
   readonly endsOthers?: boolean;
   /**
+   * Whether to fire even if an earlier trigger in the list has fired in the same event. The fault then starts right
+   * after that trigger's fault. Default: false.
+   */
+  readonly isStacked?: boolean;
+  /**
    * Whether a campaign may pass even if the trigger never fires. Optional triggers start at most 2,000 faults in a run.
    * Default: false.
    */
@@ -75,6 +80,7 @@ const TRIGGER = s.fields(
     calmMicros: s.micros,
     fromMicros: s.micros,
     endsOthers: s.trueOrFalse,
+    isStacked: s.trueOrFalse,
     isOptional: s.trueOrFalse,
   },
 );
