@@ -157,6 +157,7 @@ const DRAWN_RUN = s.object<DrawnRun<unknown>>(
     inputs: LIST,
     onlyHarm: s.trueOrFalse,
     requiresFaults: s.trueOrFalse,
+    isAlone: s.trueOrFalse,
   },
   { required: ['settings', 'faults'], expected: 'a list of faults, or { settings, faults, triggers }' },
 );

@@ -112,4 +112,6 @@ export interface DrawnRun<Settings> extends Pick<
 > {
   /** Whether the checks depend on these faults. If so, even the `no-faults` seed includes them. Default: false. */
   readonly requiresFaults?: boolean;
+  /** Whether this run leaves out the random faults from `kinds`, because they would spoil these. Default: false. */
+  readonly isAlone?: boolean;
 }

@@ -32,13 +32,17 @@ interface DrawnFaults extends Required<Pick<Plan, 'faults' | 'triggers'>>, Pick<
   readonly unprofiled: Plan['faults'];
 }
 
+const NOTHING_DRAWN: DrawnFaults = { faults: [], triggers: [], atBoot: [], unprofiled: [] };
+
 export function drawPlan(definition: Definition, streams: RandomStreams, purpose: DrawPurpose): Plan {
   definition.sample();
-  const { requiresFaults: _requiresFaults, ...drawn } = definition.drawRun(streams, purpose);
+  const { requiresFaults: _requiresFaults, isAlone = false, ...drawn } = definition.drawRun(streams, purpose);
   if (drawn.faults.length > 0) checkSupport(definition.faults, definition.clusterFor(drawn), drawn.faults);
   const faults = [...definition.faults.fixed, ...drawn.faults];
   const run = withWork(definition, { ...drawn, faults }, streams, true);
-  const { faults: randomFaults, triggers, rounds, atBoot, unprofiled } = drawKinds(definition, run, streams, purpose);
+  const fromKinds =
+    definition.faults.isDrawn && !isAlone ? drawKinds(definition, run, streams, purpose) : NOTHING_DRAWN;
+  const { faults: randomFaults, triggers, rounds, atBoot, unprofiled } = fromKinds;
   const hasTriggers = triggers.length + (run.triggers?.length ?? 0) > 0;
   const withFaults = withDrawn(definition, run, randomFaults, unprofiled);
   const afterBoot = {
@@ -76,7 +80,7 @@ export function drawProfilingPlan(definition: Definition, profile?: Profile): Pl
 /** Draws the settings, and only the faults that are part of every run. */
 function drawUnavoidable(definition: Definition, streams: RandomStreams): Plan {
   definition.sample();
-  const { requiresFaults = false, faults, triggers, ...run } = definition.drawRun(streams);
+  const { requiresFaults = false, isAlone: _isAlone, faults, triggers, ...run } = definition.drawRun(streams);
   const plan = { ...run, faults: [...definition.faults.fixed, ...(requiresFaults ? faults : [])], drawsNoFaults: true };
   return { ...plan, ...(requiresFaults && triggers && { triggers }) };
 }
@@ -132,7 +136,6 @@ function usualBehavior(definition: Definition): Partial<Plan> {
 /** Picks the run's random faults from the kinds that `faults.kinds` allows. */
 function drawKinds(definition: Definition, plan: Plan, streams: RandomStreams, purpose: DrawPurpose): DrawnFaults {
   const { faults } = definition;
-  if (!faults.isDrawn) return { faults: [], triggers: [], atBoot: [], unprofiled: [] };
   // Faults are drawn relative to the start of the driver's work, and shifted afterward.
   const startMicros = findFaultsStart(definition);
   const { kit } = definition.checksFor(plan.settings);
