@@ -103,7 +103,7 @@ const FOLDERS = {
   exercises: { folder: '../course/exercises', files: '*/*' },
   templates: { folder: '../onboarding/templates', files: '*' },
   go: { folder: '../processes/go', files: '*' },
-  labs: { folder: '../servers/labs', files: '*' },
+  labs: { folder: '../servers/labs', files: '*/*' },
   // The binaries are added at packing time, outside the cached build.
   native: { folder: '../servers/native', files: '**/*.{c,h,ld}' },
 };
@@ -275,6 +275,7 @@ function engineVersion(): string {
       .map((source) => source.replace('/src/', '/dist/').replace(/ts$/, 'js'))
       .map((file) => minifySync(file, read(file), { module: true, compress: false }).code),
     ...list(`servers/native/${FOLDERS.native.files}`).map(read),
+    ...list('{processes/go,servers/labs}/**/*.go').map(read),
     ...list(`${ENGINE}/package.json`).map((file) => JSON.parse(read(file)).dependencies),
   ];
   return createHash('sha256').update(JSON.stringify(parts)).digest('hex').slice(0, 12);

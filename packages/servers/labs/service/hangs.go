@@ -2,7 +2,7 @@
 
 package main
 
-// This file deals with goroutines that never block, and with those that never wake up.
+// This file deals with goroutines that never rest, and with those that never wake up.
 
 import (
 	"fmt"
@@ -22,7 +22,16 @@ const (
 	// A loop that is interrupted this often is reported.
 	maxInterruptions = 50
 
-	maxWait   = time.Second
+	// A server that makes this many calls within stormWindow has its calls delayed for the next second. The lab's
+	// unreliable network delays them just as long.
+	stormCalls  = 100
+	stormWindow = 100 * time.Millisecond
+	stormDelay  = 25 * time.Millisecond
+	// A server that is slowed down this often is reported.
+	maxStorms = 5
+
+	// Computing takes no virtual time, so a lock that is held this long is waiting for something.
+	maxWait   = 100 * time.Millisecond
 	maxPlaces = 6
 )
 
@@ -49,25 +58,58 @@ func countIteration(place string) {
 	time.Sleep(interruption)
 }
 
-// callWatched calls a function that takes Raft's lock. While that takes too long, it exposes where the goroutines are.
-func callWatched(view func() any) any {
+var storm struct {
+	calls, count         int
+	windowEnd, calmUntil time.Time
+}
+
+// dampStorm runs before each call. A loop that retries at once sends thousands of messages per virtual second, so the
+// run would use up its CPU time before it could show whether the loop ever ends.
+func dampStorm(method string) {
+	now := time.Now()
+	if now.After(storm.windowEnd) {
+		storm.calls = 0
+		storm.windowEnd = now.Add(stormWindow)
+	}
+	if now.Before(storm.calmUntil) {
+		time.Sleep(stormDelay)
+	} else if storm.calls++; storm.calls == stormCalls {
+		storm.calmUntil = now.Add(time.Second)
+		if storm.count++; storm.count == maxStorms {
+			barksim.Warn("RPC storm", "over a thousand calls a second are sent, including "+method+". Look for a retry without a pause")
+		}
+	}
+}
+
+// newWatchdog returns a function that runs code which takes Raft's lock. While that takes too long, and not because of
+// a save, it exposes where the goroutines are.
+func newWatchdog() func(takeLock func()) {
+	barksim.Expose("blockedAt", nil)
 	isLate := false
-	timer := time.AfterFunc(maxWait, func() {
+	var timer *time.Timer
+	timer = time.AfterFunc(maxWait, func() {
+		if savesInProgress > 0 {
+			timer.Reset(maxWait)
+			return
+		}
 		isLate = true
 		barksim.Expose("blockedAt", listWaits())
 	})
-	result := view()
-	timer.Stop()
-	if isLate {
-		barksim.Expose("blockedAt", nil)
+	return func(takeLock func()) {
+		timer.Reset(maxWait)
+		takeLock()
+		timer.Stop()
+		if isLate {
+			isLate = false
+			barksim.Expose("blockedAt", nil)
+		}
 	}
-	return result
 }
 
 // listWaits describes where the student's goroutines wait, as in "raft.go:80 (chan send)". Those that wait
 // for a mutex come last, because one of the others holds it.
 func listWaits() []string {
-	stacks := make([]byte, 1<<22)
+	stacks := make([]byte, 1<<20)
 	stacks = stacks[:runtime.Stack(stacks, true)]
 	pattern := regexp.MustCompile(`(?s)^goroutine \d+ \[([^\],]+).*?\n\tlab/raft/(\S+)`)
 	var places []string

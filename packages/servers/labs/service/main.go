@@ -3,18 +3,19 @@
 // This command is the service on top of a student's Raft. Like the lab's tester, it only uses the public API: it starts
 // commands, reads applyCh and takes snapshots.
 //
-// It only compiles inside a lab checkout. See build-lab.ts, which also rewrites the import paths.
+// It only compiles inside a lab checkout. See ../compiler, and build-lab.ts, which rewrites the import paths.
 package main
 
 import (
 	"bytes"
 	"encoding/json"
-	"fmt"
-	"math/rand/v2"
 	"slices"
+	"strconv"
 	"time"
+	_ "unsafe"
 
 	"lab/barksim"
+	"lab/barksim/hooks"
 	"lab/labrpc"
 	raft "lab/raft"
 )
@@ -27,10 +28,13 @@ var options struct {
 	SnapshotInterval  int   // In commands, or 0 for no snapshots.
 	SlackMillis       time.Duration
 	FaultsEndMillis   int64
-	AsksToInstall     bool // Whether the lab's tester calls CondInstallSnapshot.
+	Methods           []string // The RPCs that have a message type of their own.
 }
 
-const maxFinalPauseMillis = 200
+// Most calls need this much stack, and growing it in steps takes a tenth of a run's time.
+//
+//go:linkname startingStackSize runtime.startingStackSize
+var startingStackSize uint32
 
 // A server is the part of the API that is the same in every year.
 type server interface {
@@ -51,7 +55,8 @@ func serve[Persister, ApplyMsg any, Raft server](
 	makeRaft func([]*labrpc.ClientEnd, int, *Persister, chan ApplyMsg) Raft,
 ) {
 	check(json.Unmarshal(node.Options, &options))
-	raft.BarksimCountIteration = countIteration
+	startingStackSize = 16 << 10
+	hooks.CountIteration = countIteration
 	go allowSlack()
 
 	persister, snapshot := openPersister[Persister](node)
@@ -64,10 +69,9 @@ func serve[Persister, ApplyMsg any, Raft server](
 	applyCh := make(chan ApplyMsg)
 	rf := makeRaft(network.ends, me, persister, applyCh)
 	network.serve(rf)
-	observe(rf)
-	if options.PauseMillis > 0 {
-		go startCommands(rf, node.Name, machine)
-	}
+	client := client{rf: rf, name: node.Name, promised: machine.promised}
+	observe(rf, client.onElected)
+	go client.run()
 	for message := range applyCh {
 		machine.apply(rf, message)
 	}
@@ -82,49 +86,51 @@ func allowSlack() {
 	}
 }
 
-// startCommands calls Start at random times, whether or not this server leads. A command such as "n2a-1500" names the
-// server, the position in a burst, and the millisecond of the run.
-func startCommands(rf server, name string, machine *stateMachine) {
-	for {
-		// The run ends once a command from after the faults is applied, so don't keep it waiting.
-		longest := max(options.FaultsEndMillis-elapsedMillis(), 0) + 1 + rand.Int64N(maxFinalPauseMillis)
-		time.Sleep(time.Duration(min(1+rand.Int64N(2*options.PauseMillis), longest)) * time.Millisecond)
-		for _, letter := range "abc"[:max(1, rand.IntN(8)-4)] {
-			command := fmt.Sprintf("%s%c-%d", name, letter, elapsedMillis())
-			if index, _, isLeader := rf.Start(command); isLeader {
-				machine.promised[command] = index
-			}
-		}
-	}
-}
+// isLeading is what GetState returned after the last event.
+var isLeading bool
 
 // observe exposes the student's view of the Raft state if there is one, and otherwise the term and role.
-func observe(rf server) {
-	view := func() any {
-		term, isLeader := rf.GetState()
-		role := "follower"
-		if isLeader {
-			role = "leader"
-		}
-		return struct {
-			Term int    `json:"term"`
-			Role string `json:"role"`
-		}{term, role}
-	}
-	if viewer, ok := rf.(interface{ BarksimView() any }); ok {
-		view = viewer.BarksimView
-	}
-	barksim.Expose("blockedAt", nil)
+func observe(rf server, onElected func()) {
+	viewer, hasView := rf.(interface{ BarksimView() any })
+	watch := newWatchdog()
 	var last []byte
 	barksim.Observe(func() {
-		encoded, err := json.Marshal(callWatched(view))
-		check(err)
+		var term int
+		var isLeader bool
+		var view any
+		watch(func() {
+			term, isLeader = rf.GetState()
+			if hasView {
+				view = viewer.BarksimView()
+			}
+		})
 		// A GetState that takes no lock would show a half-done change during a save, which takes no time in the lab.
-		if savesInProgress == 0 && !bytes.Equal(encoded, last) {
+		if savesInProgress > 0 {
+			return
+		}
+		encoded := encodeRole(term, isLeader)
+		if hasView {
+			var err error
+			encoded, err = json.Marshal(view)
+			check(err)
+		}
+		if !bytes.Equal(encoded, last) {
 			last = encoded
 			barksim.Expose("raft", json.RawMessage(encoded))
 		}
+		if isLeader && !isLeading {
+			go onElected()
+		}
+		isLeading = isLeader
 	})
+}
+
+func encodeRole(term int, isLeader bool) []byte {
+	role := "follower"
+	if isLeader {
+		role = "leader"
+	}
+	return []byte(`{"term":` + strconv.Itoa(term) + `,"role":"` + role + `"}`)
 }
 
 func elapsedMillis() int64 {

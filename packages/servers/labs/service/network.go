@@ -9,18 +9,25 @@ import (
 	"bytes"
 	"encoding/base64"
 	"encoding/json"
+	"fmt"
 	"math/rand/v2"
 	"reflect"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
 	"time"
 
 	"lab/barksim"
+	"lab/barksim/hooks"
 	"lab/labrpc"
 )
 
-const replySuffix = "Reply"
+const (
+	replySuffix = "Reply"
+	// The message type for a method that isn't in options.Methods.
+	otherType = "rpc"
+)
 
 type network struct {
 	peers []string
@@ -37,7 +44,7 @@ func connect(peers []string) *network {
 	for peer := range peers {
 		n.ends = append(n.ends, labrpc.BarksimEnd(peer))
 	}
-	labrpc.BarksimCall = n.call
+	hooks.Call = n.call
 	go func() {
 		for message := range barksim.Messages {
 			n.receive(message)
@@ -55,14 +62,21 @@ func (n *network) serve(service any) {
 
 // call returns false if no reply arrives in time. As in the lab, the handler can't start after that.
 func (n *network) call(peer int, serviceMethod string, args, reply any) bool {
+	method := serviceMethod[strings.LastIndex(serviceMethod, ".")+1:]
+	// The caller may share the arguments with other goroutines, so copy them before waiting.
+	request := marshal(args)
+	dampStorm(method)
 	deadline := elapsedMillis() + int64(options.CallTimeoutMillis)
 	// A counter would start over after a restart, and match a reply from before it.
 	id := strconv.FormatUint(rand.Uint64(), 36) + "@" + strconv.FormatInt(deadline, 10)
 	replies := make(chan encoded, 1)
 	n.lock.Lock()
 	n.calls[id] = replies
+	if n.service.IsValid() {
+		n.findHandler(method) // If there is none, the panic should name the caller's line.
+	}
 	n.lock.Unlock()
-	send(n.peers[peer], serviceMethod[strings.LastIndex(serviceMethod, ".")+1:], id, args)
+	send(n.peers[peer], typeOf(method), method, id, request)
 
 	timeout := time.NewTimer(options.CallTimeoutMillis * time.Millisecond)
 	defer timeout.Stop()
@@ -79,19 +93,31 @@ func (n *network) receive(message barksim.Message) {
 	_, envelope, _ := bytes.Cut(message.JSON, []byte(`"labrpc":"`))
 	envelope, _, _ = bytes.Cut(envelope, []byte(`"`))
 	parts := strings.Split(string(envelope), " ")
-	kind, id := parts[0], parts[1]
+	method, id := parts[0], parts[1]
 	value := encoded{fromBase64(parts[2]), fromBase64(parts[3])}
 
 	n.lock.Lock()
 	defer n.lock.Unlock()
-	if replies, isReply := n.calls[id]; isReply && strings.HasSuffix(kind, replySuffix) {
-		delete(n.calls, id)
-		replies <- value
-	} else if handler := n.findHandler(kind); handler.IsValid() && !hasExpired(id) {
+	if method == "" {
+		if replies, isKnown := n.calls[id]; isKnown {
+			delete(n.calls, id)
+			replies <- value
+		}
+	} else if n.service.IsValid() && !hasExpired(id) {
+		handler := n.findHandler(method)
 		args := reflect.New(handler.Type().In(1))
 		decode(value, args.Interface())
-		go n.handle(handler, args.Elem(), func(reply any) { send(message.From, kind+replySuffix, id, reply) })
+		go n.handle(handler, args.Elem(), func(reply any) {
+			send(message.From, typeOf(method)+replySuffix, "", id, marshal(reply))
+		})
 	}
+}
+
+func typeOf(method string) string {
+	if slices.Contains(options.Methods, method) {
+		return method
+	}
+	return otherType
 }
 
 func hasExpired(id string) bool {
@@ -101,10 +127,13 @@ func hasExpired(id string) bool {
 	return elapsedMillis() >= deadline
 }
 
-// findHandler returns an invalid value if Make hasn't returned yet, or if there is no such method.
+// findHandler panics if there is no such handler, which is fatal in the lab too.
 func (n *network) findHandler(name string) reflect.Value {
-	if _, isKnown := n.handlers[name]; !isKnown && n.service.IsValid() {
-		method, _ := n.service.Type().MethodByName(name)
+	if _, isKnown := n.handlers[name]; !isKnown {
+		method, exists := n.service.Type().MethodByName(name)
+		if !exists || method.Type.NumIn() != 3 || method.Type.In(2).Kind() != reflect.Pointer {
+			panic(fmt.Sprintf("Raft has no RPC handler %q: expected an exported method that takes args and *reply", name))
+		}
 		n.handlers[name] = method.Func
 	}
 	return n.handlers[name]
@@ -116,18 +145,30 @@ func (n *network) handle(handler, args reflect.Value, respond func(reply any)) {
 	respond(reply.Interface())
 }
 
-func send(to, kind, id string, value any) {
-	message := append(make([]byte, 0, 1024), '{')
-	// A value that JSON can't express is just not shown.
-	if fields, err := json.Marshal(value); err == nil && bytes.HasPrefix(fields, []byte(`{"`)) {
-		message = append(append(message, fields[1:len(fields)-1]...), ',')
+// A payload is a call's arguments or its reply.
+type payload struct {
+	gob    encoded
+	fields []byte // The members of a JSON object. A value that JSON can't express is just not shown.
+}
+
+func marshal(value any) payload {
+	if object, err := json.Marshal(value); err == nil && bytes.HasPrefix(object, []byte(`{"`)) {
+		return payload{encode(value), object[1 : len(object)-1]}
 	}
-	gob := encode(value)
-	message = append(message, `"labrpc":"`+kind+" "+id+" "...)
-	message = append(base64.StdEncoding.AppendEncode(message, gob.types), ' ')
-	message = append(base64.StdEncoding.AppendEncode(message, gob.value), '"')
+	return payload{gob: encode(value)}
+}
+
+// send sends a call to method, or a reply if method is empty.
+func send(to, messageType, method, id string, body payload) {
+	message := append(make([]byte, 0, 512), '{')
+	if len(body.fields) > 0 {
+		message = append(append(message, body.fields...), ',')
+	}
+	message = append(message, `"labrpc":"`+method+" "+id+" "...)
+	message = append(base64.StdEncoding.AppendEncode(message, body.gob.types), ' ')
+	message = append(base64.StdEncoding.AppendEncode(message, body.gob.value), '"')
 	// This comes last, so that it wins if the value has a field with the same name.
-	message = append(message, `,"type":"`+kind+`"}`...)
+	message = append(message, `,"type":"`+messageType+`"}`...)
 	barksim.Send(to, json.RawMessage(message))
 }
 

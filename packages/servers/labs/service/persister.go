@@ -7,10 +7,12 @@ package main
 
 import (
 	"bytes"
+	"encoding/base64"
 	"encoding/json"
 	"sync"
 
 	"lab/barksim"
+	"lab/barksim/hooks"
 )
 
 type saved struct {
@@ -18,9 +20,11 @@ type saved struct {
 	Snapshot []byte `json:"snapshot"`
 }
 
-// opener is the method that build-lab.ts adds to the persister.
-type opener[Persister any] interface {
-	BarksimOpen(state, snapshot []byte, afterSave func(state, snapshot []byte)) *Persister
+// hooked has the methods that ../compiler adds to the persister.
+type hooked[Persister any] interface {
+	// BarksimOpen returns a new persister, and pointers to its contents.
+	BarksimOpen() (persister *Persister, state, snapshot *[]byte)
+	BarksimIsLocked() bool
 }
 
 // savesInProgress counts the goroutines that are waiting for the disk.
@@ -36,14 +40,22 @@ func openPersister[Persister any](node barksim.Node) (*Persister, []byte) {
 		barksim.Sync()
 	}
 	barksim.Expose("hasSavedSnapshot", len(current.Snapshot) > 0)
+	persister, state, snapshot := any(new(Persister)).(hooked[Persister]).BarksimOpen()
+	// A new persister holds nil, and some solutions test for that.
+	*state = append([]byte(nil), current.State...)
+	*snapshot = append([]byte(nil), current.Snapshot...)
 	waitUntilDurable := func() {}
-	afterSave := func(state, snapshot []byte) {
-		if !bytes.Equal(state, current.State) || !bytes.Equal(snapshot, current.Snapshot) {
-			if hasSnapshot := len(snapshot) > 0; hasSnapshot != (len(current.Snapshot) > 0) {
+	hooks.AfterPersisterCall = func() {
+		// One method has called another. The lab's tester would wait for the lock before it copied the contents.
+		if any(persister).(hooked[Persister]).BarksimIsLocked() {
+			return
+		}
+		if !bytes.Equal(*state, current.State) || !bytes.Equal(*snapshot, current.Snapshot) {
+			if hasSnapshot := len(*snapshot) > 0; hasSnapshot != (len(current.Snapshot) > 0) {
 				barksim.Expose("hasSavedSnapshot", hasSnapshot)
 			}
-			current = saved{bytes.Clone(state), bytes.Clone(snapshot)}
-			barksim.Save(current)
+			current = saved{bytes.Clone(*state), bytes.Clone(*snapshot)}
+			barksim.Save(current.marshal())
 			waitUntilDurable = sync.OnceFunc(barksim.Sync)
 		}
 		// Wait even if nothing changed, because another goroutine may have just saved the same contents.
@@ -51,6 +63,12 @@ func openPersister[Persister any](node barksim.Node) (*Persister, []byte) {
 		waitUntilDurable()
 		savesInProgress--
 	}
-	state, snapshot := bytes.Clone(current.State), bytes.Clone(current.Snapshot)
-	return any(new(Persister)).(opener[Persister]).BarksimOpen(state, snapshot, afterSave), current.Snapshot
+	return persister, current.Snapshot
+}
+
+// marshal is several times as fast as json.Marshal.
+func (s saved) marshal() json.RawMessage {
+	text := append(make([]byte, 0, 2*(len(s.State)+len(s.Snapshot))+32), `{"state":"`...)
+	text = append(base64.StdEncoding.AppendEncode(text, s.State), `","snapshot":"`...)
+	return append(base64.StdEncoding.AppendEncode(text, s.Snapshot), `"}`...)
 }

@@ -34,12 +34,15 @@ type stateMachine struct {
 	offset   int              // Makes the servers take their snapshots at different indexes, as in the next lab.
 	promised map[string]int   // The index that Start returned for each command that it accepted.
 	fields   map[string][]int // The positions of ApplyMsg's fields, because looking them up by name is slow.
+
+	appliedAsLeader int
 }
 
 func newStateMachine(offset int) *stateMachine {
 	barksim.Expose("mistakes", mistakes{})
 	barksim.Expose("snapshotIndex", 0)
 	barksim.Expose("hasTakenSnapshot", false)
+	barksim.Expose("appliedAsLeader", 0)
 	machine := &stateMachine{offset: offset, promised: map[string]int{}}
 	machine.show(0)
 	return machine
@@ -71,6 +74,10 @@ func (m *stateMachine) execute(rf server, index int, command any) {
 		}
 		m.commands = append(m.commands, command)
 		m.show(last)
+		if isLeading {
+			m.appliedAsLeader++
+			barksim.Expose("appliedAsLeader", m.appliedAsLeader)
+		}
 		if options.SnapshotInterval > 0 && (index+m.offset)%options.SnapshotInterval == 0 {
 			barksim.Expose("hasTakenSnapshot", true)
 			rf.Snapshot(index, m.snapshot())
@@ -88,7 +95,7 @@ func (m *stateMachine) execute(rf server, index int, command any) {
 
 func (m *stateMachine) install(rf server, term, index int, snapshot []byte) {
 	old, canAsk := rf.(interface{ CondInstallSnapshot(int, int, []byte) bool })
-	if options.AsksToInstall && canAsk && !old.CondInstallSnapshot(term, index, snapshot) {
+	if asksToInstall && canAsk && !old.CondInstallSnapshot(term, index, snapshot) {
 		return
 	}
 	if last := len(m.commands); index < last {

@@ -46,20 +46,10 @@ function listSources(root: string, folder: string): string[] {
   return files.sort();
 }
 
-/** Returns the paths and contents of a package's Go files. */
-export function sourcesIn({ sources }: LabCheckout, folder: string): [file: string, text: string][] {
-  return [...sources].filter(([file]) => path.posix.dirname(file) === folder);
-}
+const METHOD = /^func\s*\(\w*\s*\*?Raft\)\s*(\w+)/gm;
 
-/** Whether any of the files in Raft's folder match. */
-export function raftHas(checkout: LabCheckout, pattern: RegExp): boolean {
-  return sourcesIn(checkout, checkout.raft).some(([, text]) => pattern.test(text));
-}
-
-const EXPORTED_METHOD = /^func\s*\(\w*\s*\*?Raft\)\s*([A-Z]\w*)/gm;
-
-/** Returns the names of the methods that labrpc might call. */
-export function listHandlers(checkout: LabCheckout): string[] {
-  const names = sourcesIn(checkout, checkout.raft).flatMap(([, text]) => [...text.matchAll(EXPORTED_METHOD)]);
-  return [...new Set(names.map(([, name]) => name!))];
+/** Guesses the names of Raft's methods. They only label messages and reports, so a miss changes no verdict. */
+export function guessMethods({ raft, sources }: LabCheckout): string[] {
+  const texts = [...sources].flatMap(([file, text]) => (path.posix.dirname(file) === raft ? [text] : []));
+  return [...new Set(texts.flatMap((text) => Array.from(text.matchAll(METHOD), ([, name]) => name!)))];
 }

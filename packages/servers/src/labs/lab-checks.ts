@@ -1,4 +1,4 @@
-/** The checks that only need the lab's public API. They read the values that `packages/servers/labs` exposes. */
+/** The checks that only need the lab's public API. They read the values that `packages/servers/labs/service` exposes. */
 import { always, MILLISECOND, observer, type Check, type NodeView } from '@barksim/authoring';
 import { checkOf } from '@barksim/authoring/internal';
 import type { RaftView } from '@barksim/authoring/raft';
@@ -15,7 +15,7 @@ export interface Exposed {
   readonly hasTakenSnapshot?: boolean;
   readonly hasSavedSnapshot?: boolean;
   readonly mistakes?: { readonly order?: string; readonly snapshot?: string };
-  /** Where the goroutines are waiting, if Raft's lock has been held for a second. */
+  /** Where the goroutines are waiting, if Raft's lock seems to be stuck. */
   readonly blockedAt?: readonly string[] | null;
 }
 

@@ -2,9 +2,9 @@
 import { defineScenario, MILLISECOND, SECOND, type Micros, type Scenario } from '@barksim/authoring';
 import { raftKit, type RaftView } from '@barksim/authoring/raft';
 import { wasmNode, type WasmState } from '@barksim/processes/wasm';
-import { ScenarioError, type FaultKind, type RandomStream } from '@barksim/sim-core';
+import { ScenarioError, type RandomStream } from '@barksim/sim-core';
 import { buildLab } from './build-lab.ts';
-import { listHandlers, raftHas, readCheckout } from './lab-checkout.ts';
+import { guessMethods, readCheckout } from './lab-checkout.ts';
 import {
   appliesNewCommand,
   correctSnapshots,
@@ -14,6 +14,7 @@ import {
   savesSnapshots,
   type Exposed,
 } from './lab-checks.ts';
+import { labFaults, type Settings } from './lab-faults.ts';
 import { labStory } from './lab-story.ts';
 
 /** The lab's parts: elections, log replication, persistence and snapshots. Each includes the earlier ones. */
@@ -34,29 +35,11 @@ export interface LabOptions {
   readonly onBuild?: () => void;
 }
 
-/** Drawn for each run. `packages/servers/labs/main.go` explains all but the number of servers. */
-interface Settings {
-  readonly count: number;
-  readonly callTimeoutMillis: number;
-  readonly pauseMillis: number;
-  readonly snapshotInterval: number;
-  readonly slackMillis: number;
-}
-
-/** The lab's network never duplicates a message, and its clocks and disks are perfect. */
-const NETWORK_FAULTS: readonly FaultKind[] = [
-  'partition',
-  'one-way-partition',
-  'loss',
-  'slow-link',
-  'reorder',
-  'late-delivery',
-  'pause',
-];
-
 const DEFAULT_FAULTS_MICROS: Micros = 6 * SECOND;
 /** A typical election timeout, given that the lab allows ten heartbeats per second. */
 const ELECTION_TIMEOUT = '400ms';
+/** The message type for a call whose method we didn't guess. */
+const OTHER_METHOD = 'rpc';
 const START_DATE = new Date('2025-01-01T00:00:00Z');
 
 /** Throws ScenarioError if the folder has no lab, Go is missing or too old, or the code doesn't compile. */
@@ -64,24 +47,26 @@ export function labScenario(options: LabOptions): Scenario {
   const { name, folder, part, nodeCount, faultsMicros, env = {}, onBuild = () => {} } = options;
   const checkout = readCheckout(folder);
   const file = buildLab(checkout, onBuild);
-  const messageTypes = listHandlers(checkout).flatMap((method) => [method, `${method}Reply`]);
+  const allMethods = guessMethods(checkout);
+  const methods = allMethods.filter((name) => /^[A-Z]/.test(name));
+  const messageTypes = [...methods, OTHER_METHOD].flatMap((method) => [method, `${method}Reply`]);
   const until = faultsMicros ?? DEFAULT_FAULTS_MICROS;
   const hasCommands = part >= 'B';
   const hasCrashes = part >= 'C';
   const hasSnapshots = part >= 'D';
-  const hasView = raftHas(checkout, /\) BarksimView\(/);
-  if (!hasView && raftHas(checkout, /\) BarksimView\(/i))
+  const hasView = methods.includes('BarksimView');
+  if (!hasView && allMethods.some((name) => name.toLowerCase() === 'barksimview'))
     throw new ScenarioError(`the view in ${checkout.root} is misspelled: expected a method named BarksimView`);
   const view = hasCommands ? {} : { view: readElectionView };
   const fixed = {
     startMillis: START_DATE.getTime(),
     faultsEndMillis: Math.floor(until / MILLISECOND),
-    asksToInstall: checkout.sources.get(`${checkout.raft}/config.go`)?.includes('.CondInstallSnapshot(') === true,
+    methods,
   };
   const settings = (random: RandomStream): Settings => ({
     count: nodeCount ?? random.pick([3, 3, 3, 5]),
     callTimeoutMillis: random.pick([100, 1_000, 3_000]),
-    pauseMillis: hasCommands ? random.pick([100, 300, 1_000, 2_000]) : 0,
+    pauseMillis: hasCommands ? random.pick([50, 100, 300, 1_000, 2_000]) : 0,
     snapshotInterval: hasSnapshots ? random.pick([0, 3, 10]) : 0,
     slackMillis: random.pick([0, 25, 25, 25, 25, 25, 25, 25]),
   });
@@ -92,7 +77,7 @@ export function labScenario(options: LabOptions): Scenario {
       n: [count, wasmNode(file, { messageTypes, env, options: { ...fixed, ...drawn } })],
     }),
     startDate: START_DATE,
-    faults: { kinds: hasCrashes ? ['crash', ...NETWORK_FAULTS] : NETWORK_FAULTS, until },
+    faults: labFaults({ until, hasCrashes, hasFixedCount: nodeCount !== undefined }),
     duration: until,
     recoversWithin: '30s',
     checks: [
