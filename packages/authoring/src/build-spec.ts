@@ -36,7 +36,8 @@ export class SpecBuilder {
     this.#definition = definition;
   }
 
-  build(plan: Plan, bug?: string): WorldSpec {
+  /** `hasFile` is false if the user has no scenario file, so that messages don't name its options. */
+  build(plan: Plan, bug?: string, hasFile = true): WorldSpec {
     const definition = this.#definition;
     const { name, disk = DEFAULT_DISK, localhost, rules: { disable = [] } = {} } = definition.options;
     const { settings } = plan;
@@ -90,7 +91,7 @@ export class SpecBuilder {
       limitMicros: gracePeriod.limitMicros,
       isLimitSet: gracePeriod.isExplicit,
     };
-    const endRules = combineEndRules(cluster.endRules, ruleFacts);
+    const endRules = combineEndRules(cluster.endRules, ruleFacts, hasFile);
     const servers = cluster.serversByGroup(definition.faults.on);
     // This map is created per run. A longer-lived map would keep each world alive through minor garbage collections
     // (docs/internals/performance.md).

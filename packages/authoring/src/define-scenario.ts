@@ -3,6 +3,7 @@ import {
   callOptions,
   checkArguments,
   rememberCaller,
+  type ConfiguredBy,
   type Counts,
   type Harms,
   type Micros,
@@ -80,6 +81,7 @@ function describe(definition: Definition): Scenario {
   const describeBugs = (): readonly PlantedBug[] => definition.bugs.describe(() => sample().checks.propertyNames);
   const builder = new SpecBuilder(definition);
   const learning = createLearning(definition, () => scenario);
+  const hasFile = (): boolean => (scenario.configuredBy ?? 'file') === 'file';
   const scenario: Scenario = {
     name,
     summary: description.split('\n', 1)[0]!,
@@ -120,8 +122,9 @@ function describe(definition: Definition): Scenario {
       written: faults.fixed,
       roles: Object.keys(roles),
     },
-    describeUntried: (coverage) => findUntried(definition, coverage),
-    describeAssumptions: (plan, needsReordering) => describeAssumptions(faults, plan.faults, needsReordering),
+    describeUntried: (coverage) => findUntried(definition, coverage, scenario.configuredBy),
+    describeAssumptions: (plan, needsReordering) =>
+      hasFile() ? describeAssumptions(faults, plan.faults, needsReordering) : [],
     prepare: () => sample().cluster.prepare(),
     learning,
     draw: (streams, purpose = ALL_CHECKS) => callOptions(locate, () => drawPlan(definition, streams, purpose)),
@@ -155,21 +158,30 @@ function describe(definition: Definition): Scenario {
     get plannedEndMicros() {
       return hasOvertime() ? durationOf : undefined;
     },
-    build: (plan, bug) => callOptions(locate, () => builder.build(plan, bug)),
+    build: (plan, bug) => callOptions(locate, () => builder.build(plan, bug, hasFile())),
     createMask: (learned) => new Mask(learned),
   };
   outlines.set(scenario, () => ({ cluster: sample().cluster, localhost }));
   return scenario;
 }
 
-function findUntried(definition: Definition, coverage: Counts): string | undefined {
+function findUntried(
+  definition: Definition,
+  coverage: Counts,
+  configuredBy: ConfiguredBy = 'file',
+): string | undefined {
+  if (configuredBy === 'preset') return undefined;
   const { faults: allowed, learned } = definition;
   const { plan, cluster } = definition.sample();
   const isProfiled = allowed.isDrawn && learned !== undefined;
   const profiled = isProfiled
     ? { allowed, profile: definition.profile, targets: definition.targetsIn(plan) }
     : undefined;
-  const described = { nodes: cluster.faultTargets(allowed.on), serverGroups: cluster.serverGroups };
+  const described = {
+    nodes: cluster.faultTargets(allowed.on),
+    serverGroups: cluster.serverGroups,
+    hasFile: configuredBy === 'file',
+  };
   return describeUntried(allowed, described, profiled, coverage);
 }
 

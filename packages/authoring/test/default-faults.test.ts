@@ -242,6 +242,12 @@ it.each<[Options, string]>([
   expect(scenario.describeUntried!({})).toContain(expected);
 });
 
+it('a pass without a scenario file only lists faults that the user can turn on', () => {
+  const scenario = scenarioOf({ faults: ['crash'] });
+  expect(Object.assign(scenario, { configuredBy: 'options' }).describeUntried!({})).toContain('(not in --faults)');
+  expect(Object.assign(scenario, { configuredBy: 'preset' }).describeUntried!({})).toBeUndefined();
+});
+
 it.each<[Options['faults'], string]>([
   [{ except: ['call-fault'] }, 'failed writes (excluded in `faults`)'],
   [['crash', 'kill'], 'failed writes (not in `faults`)'],

@@ -94,3 +94,10 @@ it.each([
   const scenario = { ...options, extension } as unknown as Scenario;
   expect(judgeBlindChecks(scenario, {} as never, () => expect.unreachable())).toMatchObject(expected);
 });
+
+it("a preset's missing fault only asks for more seeds", () => {
+  const declared = { isDrawn: true, kinds: ['loss'], written: [], roles: [] };
+  expect(gapsIn(faultObligations(declared, {}, [], 'preset'))).toEqual([
+    "No 'loss' fault had an effect. Run more seeds.",
+  ]);
+});

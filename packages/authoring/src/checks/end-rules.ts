@@ -28,10 +28,10 @@ export interface RuleFacts extends RunFacts, Pick<Roster, 'groups'>, Pick<Checke
 }
 
 /** Combines the rules into the form that the engine expects. Returns undefined if none are enabled. */
-export function combineEndRules(all: readonly EndRule[], run: RuleFacts): EndRules | undefined {
+export function combineEndRules(all: readonly EndRule[], run: RuleFacts, hasFile = true): EndRules | undefined {
   const rules = all.filter((each) => run.isOn(each.rule) && each.applies?.(run) !== false);
   const limit = formatDuration(run.limitMicros);
-  const verdict = ` (still failing after ${limit} without faults, the \`recoversWithin\` limit)`;
+  const verdict = ` (still failing after ${limit} without faults${hasFile ? ', the `recoversWithin` limit' : ''})`;
   const suspect = (view: WorldView, each: EndRule): Suspicion[] =>
     Object.entries(run.groups)
       .filter(([group]) => run.isOn(each.rule, group))

@@ -9,7 +9,7 @@ import {
 } from '@barksim/sim-core';
 import { DEFAULT_FAULTS } from './default-faults.ts';
 import type { FaultPlan } from './fault-plan.ts';
-import { explainFutility, isMeaningful, type ProfiledScenario } from './fault-uses.ts';
+import { explainFutility, isMeaningful, NEEDS_LOST, type ProfiledScenario } from './fault-uses.ts';
 
 /** An assumption in words, and the entry in `faults` that declares it. */
 interface Assumption {
@@ -21,10 +21,18 @@ interface DescribedCluster {
   readonly nodes: Parameters<typeof isMeaningful>[1];
   /** The groups that are neither clients nor stubs, whether or not `faults.on` lists them. */
   readonly serverGroups: readonly string[] | undefined;
+  /** False if the user can only choose faults with `--faults`. */
+  readonly hasFile: boolean;
 }
 
 const ORDERED: Assumption = { words: 'messages arrive in order', option: 'orderedMessages: true' };
 const WIPED: Assumption = { words: 'a failed first boot ends with a wiped disk', option: 'atomicFirstBoot: true' };
+const NOT_LISTED = 'not in `faults`';
+/** Replaces the reasons that name an option in a scenario file. */
+const WITHOUT_FILE = new Map([
+  [NOT_LISTED, 'not in --faults'],
+  [NEEDS_LOST, 'needs a scenario file'],
+]);
 const WRITE_ERRORS = ['file-error', 'disk-full', 'disk-errors'];
 /** The bounds that reports suggest: a generous one for NTP, and the one that Spanner assumes for quartz. */
 const SUGGESTED = { skewMillis: 250, driftPpm: 200 };
@@ -32,14 +40,16 @@ const SUGGESTED = { skewMillis: 250, driftPpm: 200 };
 /** `profiled` is undefined if the scenario hasn't had a profiling run. */
 export function describeUntried(
   allowed: FaultPlan,
-  { nodes, serverGroups = [] }: DescribedCluster,
+  { nodes, serverGroups = [], hasFile }: DescribedCluster,
   profiled: ProfiledScenario | undefined,
   coverage: Counts,
 ): string | undefined {
   const wasTried = (kind: string): boolean => `effect/${kind}` in coverage || `call-fault/${kind}` in coverage;
   const wordsByReason = new Map<string, string[]>();
-  const add = (reason: string, words: string) =>
+  const add = (given: string, words: string): void => {
+    const reason = hasFile ? given : (WITHOUT_FILE.get(given) ?? given);
     wordsByReason.set(reason, [...(wordsByReason.get(reason) ?? []), words]);
+  };
   const limited = `limited by \`faults.${allowed.limitOption}\``;
   for (const { kind, words } of DEFAULT_FAULTS) {
     if (words === undefined || wasTried(kind) || !isMeaningful(kind, nodes)) continue;
@@ -60,7 +70,7 @@ export function describeUntried(
 
 function explainUntried(kind: FaultKind, allowed: FaultPlan, profiled: ProfiledScenario | undefined): string {
   if (allowed.excludes(kind)) return 'excluded in `faults`';
-  if (!allowed.draws(kind)) return allowed.isDefault ? "the kit's nodes have no disk" : 'not in `faults`';
+  if (!allowed.draws(kind)) return allowed.isDefault ? "the kit's nodes have no disk" : NOT_LISTED;
   return (profiled && explainFutility(kind, profiled)) ?? 'run more seeds';
 }
 

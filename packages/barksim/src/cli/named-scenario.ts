@@ -15,7 +15,7 @@ import { quoted } from '../output/command-lines.ts';
 import type { Terminal } from '../output/terminal.ts';
 import { findScenario, isSourceFile, type FoundScenario } from '../project/catalog.ts';
 import { ALL_FAULTS } from '../project/fault-kinds.ts';
-import { wordsOfPrograms, type Programs } from '../project/programs.ts';
+import { configuredByOf, wordsOfPrograms, type Programs } from '../project/programs.ts';
 import { refuseOptions, type CommandContext } from './command.ts';
 
 export const SCENARIO_ARGUMENT = {
@@ -169,7 +169,11 @@ async function withNamed(
     return {
       ...context,
       named,
-      terminal: { ...terminal, namedScenario: { option: '--programs', words: wordsOfPrograms(named) } },
+      terminal: {
+        ...terminal,
+        namedScenario: { option: '--programs', words: wordsOfPrograms(named) },
+        configuredBy: configuredByOf(named),
+      },
     };
   refuseOptions(args, ['duration'], "is only for program files: set the scenario's `duration`, or run it with --until");
   refuseOptions(args, ['lab'], "needs your checkout's folder, as in `--programs ../6.5840 --lab C`");

@@ -4,7 +4,7 @@ import type { CampaignResult, CountedRemark } from '@barksim/fuzzer';
 import { counted, grouped, type Remark, type Scenario, type Tested } from '@barksim/sim-core';
 import type { Terminal } from './terminal.ts';
 
-type Output = Pick<Terminal, 'style' | 'width'>;
+type Output = Pick<Terminal, 'style' | 'width' | 'configuredBy'>;
 
 interface ErrorTotal {
   readonly text: string;
@@ -23,7 +23,7 @@ export function findUnseen({ accept = {} }: Scenario, { remarks, endedBy }: Camp
 
 /** Returns a paragraph for each warning, and one for the accepted findings. */
 export function describeRemarks(
-  { style, width }: Output,
+  { style, width, configuredBy = 'file' }: Output,
   remarks: readonly (Remark | CountedRemark)[],
   unseen: readonly string[] = [],
 ): string[] {
@@ -35,8 +35,8 @@ export function describeRemarks(
         wrapped(printable(remark.seen), width, '  ', '  '),
       ].join('\n'),
     );
-  const advice =
-    'A warning may be a false alarm. Set `rules.failOnWarnings` for a full report, or use `rules.accept` to hide it.';
+  const options = ' Set `rules.failOnWarnings` for a full report, or use `rules.accept` to hide it.';
+  const advice = `A warning may be a false alarm.${configuredBy === 'file' ? options : ''}`;
   const accepted = [
     ...remarks
       .filter(({ kind }) => kind === 'accepted')

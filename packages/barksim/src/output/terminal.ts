@@ -3,6 +3,7 @@
  * values are masked in both.
  */
 import { createPalette, printable, type Style } from '@barksim/debugger';
+import type { ConfiguredBy } from '@barksim/sim-core';
 import { maskPrivateValues } from '@barksim/wire';
 
 const DEFAULT_WIDTH = 100;
@@ -29,6 +30,8 @@ export interface Terminal {
   readonly commandName: string;
   /** The option that loaded files from outside the project. Commands printed for the user to copy must repeat it. */
   readonly namedScenario?: { readonly option: '--scenario' | '--programs'; readonly words: readonly string[] };
+  /** How the user can change the command's scenario. Default: `file`. */
+  readonly configuredBy?: ConfiguredBy;
 }
 
 export function createTerminal(

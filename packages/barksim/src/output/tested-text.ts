@@ -9,6 +9,7 @@ import {
   isRuleOn,
   RECOVERED,
   REFUSED,
+  suggestDisabling,
   totalActivity,
   UNREACHED_TIMER,
   type Counts,
@@ -205,7 +206,10 @@ function rowsOf(name: string, activity: NodeActivity): string[][] {
  * Returns a paragraph for each untested part of the scenario, with the affected nodes' output and the rule to disable
  * if the gap is intentional.
  */
-export function describeGaps({ style, width }: Pick<Terminal, 'style' | 'width'>, gaps: readonly Gap[]): string {
+export function describeGaps(
+  { style, width, configuredBy }: Pick<Terminal, 'style' | 'width' | 'configuredBy'>,
+  gaps: readonly Gap[],
+): string {
   const paragraphs = gaps.map(({ rule, subject, text, pending, output = {} }) => {
     const name = subject === undefined ? rule : `${rule}:${subject}`;
     return [
@@ -215,7 +219,7 @@ export function describeGaps({ style, width }: Pick<Terminal, 'style' | 'width'>
         `  Last output from ${node}:`,
         ...lines.map((line) => wrapped(printable(line), width, '    ', '      ')),
       ]),
-      style.faint(`  If this is intended, add rules: { disable: [${printable(JSON.stringify(name))}] }`),
+      ...suggestDisabling(name, configuredBy).map((advice) => style.faint(`  ${printable(advice)}`)),
     ].join('\n');
   });
   return paragraphs.join('\n\n');

@@ -6,12 +6,16 @@ import { unknownName, UsageError } from '@barksim/project';
 import { nodeProcess, stub, type NodeProcess } from '@barksim/services';
 import { SERVICE_RULES } from '@barksim/services/internal';
 import { RULES, SECOND, type DisabledRule, type Scenario } from '@barksim/sim-core';
-import { PROGRAMS_PREFIX, splitVariable, type Programs } from './programs.ts';
+import { configuredByOf, PROGRAMS_PREFIX, splitVariable, type Programs } from './programs.ts';
 
 const DEFAULT_DURATION = 10 * SECOND;
 
 /** Throws UsageError if a file is missing or a name is invalid. */
 export async function createProgramsScenario(programs: Programs): Promise<Scenario> {
+  return Object.assign(await createScenario(programs), { configuredBy: configuredByOf(programs) });
+}
+
+async function createScenario(programs: Programs): Promise<Scenario> {
   if (programs.maelstrom !== undefined)
     return (await import('./maelstrom-program.ts')).createMaelstromScenario(programs.maelstrom, programs);
   if (programs.lab !== undefined) return (await import('./lab-program.ts')).createLabScenario(programs.lab, programs);

@@ -1,5 +1,5 @@
 /** Program files that are passed on the command line and run together without a scenario file. */
-import { formatDuration, type FaultKind, type Micros } from '@barksim/sim-core';
+import { formatDuration, type ConfiguredBy, type FaultKind, type Micros } from '@barksim/sim-core';
 import { maskVariable } from '@barksim/wire';
 
 /** The program files and their options. This must be plain data, because it is sent to worker threads as JSON. */
@@ -23,6 +23,10 @@ export interface Programs {
 
 /** Name prefix for scenarios made from program files. The rest of the name is a label, never used as a file path. */
 export const PROGRAMS_PREFIX = 'programs/';
+
+export function configuredByOf({ maelstrom, lab }: Programs): ConfiguredBy {
+  return (maelstrom ?? lab) === undefined ? 'options' : 'preset';
+}
 
 export function splitVariable(definition: string): [name: string, value: string] {
   const at = definition.indexOf('=');

@@ -130,6 +130,17 @@ it('serial runs report what they compared and what they cannot detect', () => {
     `);
 });
 
+it.each([
+  ['options', ['  If this is intended, add --disable "faults/fire"']],
+  ['preset', []],
+] as const)('a gap only gives advice that works without a scenario file: %s', (configuredBy, advice) => {
+  expect(
+    describeGaps({ ...terminal, configuredBy }, [CRASH])
+      .split('\n')
+      .slice(2),
+  ).toEqual(advice);
+});
+
 it("a gap shows its nodes' output and the rule to disable", () => {
   const silent = gapOf('process/takes-part', { subject: 'shop', output: { shop: ['no port'] } });
   expect(describeGaps(terminal, [CRASH, silent])).toMatchInlineSnapshot(`

@@ -28,6 +28,8 @@ function listObligations(scenario: Scenario, result: CampaignResult): Obligation
     ...(scenario.extension?.obligations?.ofCampaign(tested) ?? []),
     ...missingFields(coverage),
     ...exposedValues(coverage),
-    ...(declaredFaults === undefined ? [] : faultObligations(declaredFaults, coverage, Object.keys(faults))),
+    ...(declaredFaults === undefined
+      ? []
+      : faultObligations(declaredFaults, coverage, Object.keys(faults), scenario.configuredBy)),
   ];
 }

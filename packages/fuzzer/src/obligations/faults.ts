@@ -5,6 +5,7 @@ import {
   namesOfWritten,
   PLAYED_ROLE,
   UNPLAYED_ROLE,
+  type ConfiguredBy,
   type Counts,
   type DeclaredFaults,
   type Fault,
@@ -14,6 +15,10 @@ import {
 
 const rule = 'faults/take-effect';
 const WHY_UNFIRED = 'Check the start time, the target nodes, and the limits in `atMost`.';
+const COMMAND_LINE_ADVICE = {
+  options: 'Run more seeds, or use --faults to choose faults that affect what the nodes do.',
+  preset: 'Run more seeds.',
+};
 
 /** Converts the outcomes of a run's handwritten faults to coverage entries, such as `faults[0]/idle`. */
 export function coverageOfWritten({ faultOutcomes }: RunReport): Counts {
@@ -24,11 +29,20 @@ export function coverageOfWritten({ faultOutcomes }: RunReport): Counts {
  * Requires each declared fault to have had an effect, according to the whole campaign's `coverage`. `drawn` lists the
  * fault kinds that appeared in any plan.
  */
-export function faultObligations(declared: DeclaredFaults, coverage: Counts, drawn: readonly string[]): Obligation[] {
+export function faultObligations(
+  declared: DeclaredFaults,
+  coverage: Counts,
+  drawn: readonly string[],
+  configuredBy: ConfiguredBy = 'file',
+): Obligation[] {
   const { isDrawn, kinds, written, roles } = declared;
   const names = namesOfWritten(written);
   const leavesKinds = kinds.length === 0 && (isDrawn || (written.length === 0 && drawn.length > 0));
-  const anyFault: Obligation = { rule, missing: describeAny(coverage, drawn), pending: 'a fault that takes effect' };
+  const anyFault: Obligation = {
+    rule,
+    missing: describeAny(coverage, drawn, configuredBy),
+    pending: 'a fault that takes effect',
+  };
   return [
     ...written.map((fault, position): Obligation => ({
       rule,
@@ -38,7 +52,7 @@ export function faultObligations(declared: DeclaredFaults, coverage: Counts, dra
     ...kinds.map((kind): Obligation => ({
       rule,
       subject: kind,
-      missing: describeKind(kind, coverage, drawn),
+      missing: describeKind(kind, coverage, drawn, configuredBy),
       pending: `the fault ${kind}`,
     })),
     ...(leavesKinds ? [anyFault] : []),
@@ -64,8 +78,14 @@ function describeWritten(fault: Fault, position: number, subject: string, covera
   return `${name} had no effect in any seed. ${advice}`;
 }
 
-function describeKind(kind: string, coverage: Counts, drawn: readonly string[]): string | undefined {
+function describeKind(
+  kind: string,
+  coverage: Counts,
+  drawn: readonly string[],
+  configuredBy: ConfiguredBy,
+): string | undefined {
   if (`effect/${kind}` in coverage) return undefined;
+  if (configuredBy !== 'file') return `No '${kind}' fault had an effect. ${COMMAND_LINE_ADVICE[configuredBy]}`;
   if (`fault/${kind}` in coverage)
     return `No '${kind}' fault had an effect. Run more seeds, or choose faults that affect what the nodes do.`;
   if (drawn.includes(kind) && findFaultDefinition(kind)?.damagesDurable === true)
@@ -78,10 +98,11 @@ function describeKind(kind: string, coverage: Counts, drawn: readonly string[]):
   return `No seed injected a '${kind}' fault. Run more seeds, and check that it applies to a node in \`faults.on\`.`;
 }
 
-function describeAny(coverage: Counts, drawn: readonly string[]): string | undefined {
+function describeAny(coverage: Counts, drawn: readonly string[], configuredBy: ConfiguredBy): string | undefined {
   if (drawn.length === 0) return 'No seed injected a fault. Run more seeds.';
   if (drawn.some((kind) => `effect/${kind}` in coverage)) return undefined;
   const kinds = drawn.join(', ');
+  if (configuredBy !== 'file') return `No fault had any effect (${kinds}). ${COMMAND_LINE_ADVICE[configuredBy]}`;
   if (drawn.some((kind) => `fault/${kind}` in coverage))
     return `No fault had any effect (${kinds}). Run more seeds, or choose faults that affect what the nodes do.`;
   return `No fault started (${kinds}). ${WHY_UNFIRED}`;

@@ -11,7 +11,7 @@ import vm from 'node:vm';
 import { runSeed, type RunOptions, type Scenario, type TraceLine } from '@barksim/sim-core';
 import { endTerminatedRun, limitRuns } from '@barksim/sim-core/internal';
 import { findSlowdown } from './processor-time.ts';
-import { describeStuckHandler, SeedTimeoutError, TimeLimit, wallMillis } from './time-limit.ts';
+import { describeStuckHandler, nameLimitOptions, SeedTimeoutError, TimeLimit, wallMillis } from './time-limit.ts';
 
 export type Stoppable<Result> =
   | { readonly end: 'done'; readonly result: Result }
@@ -141,7 +141,7 @@ export function callWithin<Result>(
 ): Result {
   const ended = runPrepared(run, work, limitMillis);
   if (ended.end === 'done') return ended.result;
-  const last = ended.end === 'terminated' ? describeLastEvents(traceInfiniteLoop(run, limitMillis), describeTrace) : '';
+  const last = ended.end === 'terminated' ? describeLastEvents(run, limitMillis, describeTrace) : '';
   throw new SeedTimeoutError(ended.message + last);
 }
 
@@ -166,8 +166,10 @@ function traceInfiniteLoop({ scenario, seed, options }: RunToLimit, limitMillis:
   return end === 'terminated' ? lines : undefined;
 }
 
-function describeLastEvents(lines: readonly TraceLine[] | undefined, describeTrace?: DescribeTrace): string {
-  if (lines === undefined) return '. If it is just slow, raise `seedLimitMillis`';
+function describeLastEvents(run: RunToLimit, limitMillis: number, describeTrace?: DescribeTrace): string {
+  const lines = traceInfiniteLoop(run, limitMillis);
+  if (lines === undefined)
+    return `. If it is just slow, give it more time with ${nameLimitOptions(run.scenario.configuredBy)}`;
   if (lines.length === 0) return '. No node has booted';
   return describeTrace === undefined ? '' : ['. The last events:', ...describeTrace(lines)].join('\n');
 }

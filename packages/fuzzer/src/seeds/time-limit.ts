@@ -3,7 +3,7 @@
  * (see `stoppable.ts` and `seed-watch.ts`).
  */
 import { performance } from 'node:perf_hooks';
-import { formatMicros, type Heartbeat } from '@barksim/sim-core';
+import { formatMicros, type ConfiguredBy, type Heartbeat } from '@barksim/sim-core';
 import { areGuardsInstalled, limitRuns, withoutGuards } from '@barksim/sim-core/internal';
 import { findSlowdown, findSystemThread, processorMillisOf } from './processor-time.ts';
 
@@ -163,9 +163,14 @@ export class TimeLimit {
   }
 }
 
-function describeStop({ events, atMicros, awaited, describeBusiestLink }: Heartbeat): string {
+/** Names the options that raise the time limit. Only a scenario from a file can run in a test. */
+export function nameLimitOptions(configuredBy: ConfiguredBy = 'file'): string {
+  return configuredBy === 'file' ? '--seed-time, or with `seedLimitMillis` in a test' : '--seed-time';
+}
+
+function describeStop({ events, atMicros, awaited, configuredBy, describeBusiestLink }: Heartbeat): string {
   const waiting = awaited === undefined ? '' : `, while waiting for '${awaited}' to hold`;
-  const remedy = 'Give it more time with --seed-time, or with `seedLimitMillis` in a test';
+  const remedy = `Give it more time with ${nameLimitOptions(configuredBy)}`;
   const stop = `The run was stopped after event ${events}, at ${formatMicros(atMicros)} of virtual time${waiting}`;
   return [stop, describeBusiestLink(), remedy].filter((sentence) => sentence !== undefined).join('. ');
 }

@@ -12,7 +12,7 @@
 import { MESSAGE, SYNC, TIMER } from '../events/event-kind.ts';
 import { tryDigest } from '../fingerprint/digest.ts';
 import type { RuleFinding } from '../properties/findings.ts';
-import { isRuleOn, type DisabledRule } from '../properties/rules.ts';
+import { isRuleOn, suggestDisabling, type DisabledRule } from '../properties/rules.ts';
 import type { Target } from '../values/fault-data.ts';
 import type { NodeId, Typed } from '../values/ids.ts';
 import { formatMicros, type Micros } from '../values/time.ts';
@@ -340,10 +340,11 @@ export class ExchangeWatch {
     const nodes = [...new Set(routes.map(({ from }) => from))].sort((left, right) => left - right);
     const groups = nodes.map((node) => view.kindOf(node));
     if (nodes.length === 0 || !groups.every((group) => isRuleOn(this.#options.disabledRules, RULE, group))) return;
-    const seen =
+    const loop =
       `${listOf(nodes.map((node) => view.nameOf(node)))} keep sending each other the same ` +
-      `${listOf(routes.map(({ type }) => type).sort())} messages nonstop: ${extent}. ` +
-      `${this.#describeOrigin(exchange)}. If this is intended, add rules: { disable: ['${RULE}:${groups[0]}'] }`;
+      `${listOf(routes.map(({ type }) => type).sort())} messages nonstop: ${extent}`;
+    const advice = suggestDisabling(`${RULE}:${groups[0]}`, this.#world.configuredBy);
+    const seen = [loop, this.#describeOrigin(exchange), ...advice].join('. ');
     const subject = `messages from ${listOf(groups)} never stop`;
     const finding: RuleFinding = { rule: RULE, subject, expected: EXPECTED, seen, isWarning };
     const details = { title: findings.titleOf(finding), ...(origin > 0 && { evidence: origin }) };

@@ -1,4 +1,5 @@
 /** Lets a tool show progress during a run, or stop it. Runs are synchronous, so timers cannot do that. */
+import type { ConfiguredBy } from '../properties/rules.ts';
 import type { Micros } from '../values/time.ts';
 import { withoutGuards } from '../guards/guards.ts';
 import { checkRunaway, RUNAWAY_MASK } from './runaway.ts';
@@ -13,6 +14,7 @@ export interface Heartbeat {
   readonly atMicros: Micros;
   /** The property that missed its deadline and is still being waited for, if any. */
   readonly awaited: string | undefined;
+  readonly configuredBy: ConfiguredBy;
   /** Describes the link with the most recent messages, if there is one. */
   describeBusiestLink(): string | undefined;
 }
@@ -50,6 +52,7 @@ export function beat(world: World): void {
     events,
     atMicros,
     awaited: overtime.awaited,
+    configuredBy: world.configuredBy,
     describeBusiestLink: () => exchanges.describeBusiestLink(),
   });
   const isRare = (events & RUNAWAY_MASK) === 0;

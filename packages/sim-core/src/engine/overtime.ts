@@ -160,7 +160,7 @@ export class Overtime {
    */
   #giveUp(open: readonly Deadline[]): string[] {
     const world = this.#world;
-    const cut = describeCut(world.nowMicros);
+    const cut = describeCut(world);
     const ofChecks = open
       .map(({ property, check }) => ({ property, seen: `${check(world.view) ?? 'it does not hold yet'} (${cut})` }))
       .filter(({ property, seen }) => !world.results.findings.accepts(property, seen));
@@ -280,9 +280,10 @@ function describeWait({ limitMicros, isExplicit }: GracePeriod, waitedMicros: Mi
   return `still failing after ${waited} without faults; to wait longer, set \`recoversWithin\``;
 }
 
-function describeCut(nowMicros: Micros): string {
+function describeCut({ nowMicros, configuredBy }: Pick<World, 'nowMicros' | 'configuredBy'>): string {
   const time = formatDuration(nowMicros - (nowMicros % SECOND));
-  return `still failing at ${time}, when the event limit was reached; to wait longer, set or raise \`recoversWithin\``;
+  const advice = configuredBy === 'file' ? '; to wait longer, set or raise `recoversWithin`' : '';
+  return `still failing at ${time}, when the event limit was reached${advice}`;
 }
 
 function pauseAfter(waitedMicros: Micros): Micros {

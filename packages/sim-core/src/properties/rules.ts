@@ -52,3 +52,17 @@ export const UNREACHED_TIMER = 'unreached-timer/';
 export const ALLOWED_ERROR = 'allowed-error/';
 /** Prefix for coverage counters such as `recovered/12s/<check name>`: the check passed, but after its deadline. */
 export const RECOVERED = 'recovered/';
+
+/**
+ * How the user can change a scenario, which decides the advice that reports give: in its `file`, with command-line
+ * `options` such as `--disable`, or not at all if it's a `preset` that barksim provides.
+ */
+export type ConfiguredBy = 'file' | 'options' | 'preset';
+
+/** Returns the sentence that says how to disable a rule, or no sentence if the user can't. */
+export function suggestDisabling(name: string, configuredBy: ConfiguredBy = 'file'): string[] {
+  if (configuredBy === 'preset') return [];
+  const quoted = JSON.stringify(name);
+  const setting = configuredBy === 'file' ? `rules: { disable: [${quoted}] }` : `--disable ${quoted}`;
+  return [`If this is intended, add ${setting}`];
+}

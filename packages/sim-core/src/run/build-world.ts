@@ -70,6 +70,7 @@ export class WorldSource {
       allowsOvertime: allowsOvertime(this.scenario, this.plan, this.untilMicros),
       shortOvertime: this.#shortOvertime,
       createMask: this.scenario.createMask,
+      configuredBy: this.scenario.configuredBy,
       learnedSecrets: this.#learnedSecrets,
       exchanges: { busyRoutes, disabledRules, endMicros: usualEndMicros(this.scenario, this.plan) },
       findings: { accept, failOnWarnings, focus, severities, endsAt: this.#endsAt },

@@ -20,7 +20,7 @@ import type { Obligation } from '../properties/obligation.ts';
 import type { Harms } from '../properties/harm.ts';
 import type { LivenessPhase } from '../properties/liveness.ts';
 import type { WorldView } from '../properties/observer.ts';
-import type { DisabledRule, Rule } from '../properties/rules.ts';
+import type { ConfiguredBy, DisabledRule, Rule } from '../properties/rules.ts';
 import type { Tested } from '../properties/tested.ts';
 import type { RandomStreams } from '../random/seeded-streams.ts';
 import type { NodeInput, Schedule } from '../capture/capture.ts';
@@ -200,6 +200,8 @@ export interface Scenario extends FindingPolicy {
   readonly expectedCoverage: readonly string[];
   /** The faults that a campaign must exercise in order to pass. Default: none. */
   readonly declaredFaults?: DeclaredFaults;
+  /** How the user can change the scenario. Default: `file`. */
+  readonly configuredBy?: ConfiguredBy;
   /** Lists the common faults that had no effect according to a campaign's coverage, and says why. */
   describeUntried?(coverage: Readonly<Record<string, number>>): string | undefined;
   /**

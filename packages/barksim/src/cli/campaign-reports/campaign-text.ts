@@ -186,7 +186,7 @@ function failureGroups(terminal: Terminal, report: CampaignReport): string[] {
   const advice = "If you can live with a finding, accept it in the scenario: rules: { accept: { 'title': 'reason' } }";
   return [
     ...groups.map((group, place) => describeGroup(terminal, report, group, isFirst && place === 0)),
-    failures.some(({ property, title }) => property !== title)
+    (terminal.configuredBy ?? 'file') === 'file' && failures.some(({ property, title }) => property !== title)
       ? terminal.style.faint(wrapped(advice, terminal.width))
       : '',
   ];

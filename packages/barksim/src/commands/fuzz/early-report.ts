@@ -47,7 +47,7 @@ export class EarlyReport {
   addResult({ seedsRun, remarks }: CampaignResult): string {
     this.#seedsRun = seedsRun;
     const warnings = remarks.filter(({ kind }) => kind === 'warning');
-    const terminal = { style: this.#terminal.errorStyle, width: this.#terminal.width };
+    const terminal = { ...this.#terminal, style: this.#terminal.errorStyle };
     return [`${this.#describeTotals()}. The full report follows.`, ...describeRemarks(terminal, warnings)].join('\n');
   }
 
