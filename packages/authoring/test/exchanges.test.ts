@@ -139,6 +139,7 @@ it('describes the busiest link and what started its messages, even if they chang
   expect(world.exchanges.describeBusiestLink()).toMatch(
     /^The busiest link was from peer\d to peer\d, in a chain of at least \d{4} .* event 2, after the crash at 0\.1/,
   );
+  expect(world.exchanges.describeBusiestLink()).toMatch(/peer\d kept sending sync, and peer\d kept sending sync\./);
 });
 
 describe('a loop during a fault that lasts until after the run', () => {

@@ -49,7 +49,9 @@ it('stops a run between events when its CPU time is used up', () => {
 it('names the busiest link of a run that it stops', () => {
   const longer = { ...tokenRing, durationMicros: 10 * tokenRing.durationMicros };
   expect(runStoppable(() => runTaking({ wall: 0.25, processor: 0.25 }, longer), LIMIT_MILLIS)).toMatchObject({
-    message: expect.stringMatching(/virtual time\. The busiest link was from n\d to n\d\. Give it more time/),
+    message: expect.stringMatching(
+      /virtual time\. The busiest link was from n\d to n\d\. On that link, .*\. Give it more time/,
+    ),
   });
 });
 

@@ -54,9 +54,7 @@ interface Route {
 }
 
 /** A sampled message between two nodes, and its place in a chain. */
-interface Sample {
-  readonly from: NodeId;
-  readonly to: NodeId;
+interface Sample extends Route {
   readonly origin: number;
   readonly hops: number;
 }
@@ -238,7 +236,8 @@ export class ExchangeWatch {
     const { origin, hops, source: from, node: to } = queue;
     const { followed, postponed, waited } = this.state;
     const isOnLink = queue.kind === MESSAGE && from !== to;
-    this.#samples[(eventCount / SAMPLE_EVENTS) % RECENT_SAMPLES] = isOnLink ? { from, to, origin, hops } : undefined;
+    const sample = isOnLink ? { from, to, type: (queue.payload as Typed).type, origin, hops } : undefined;
+    this.#samples[(eventCount / SAMPLE_EVENTS) % RECENT_SAMPLES] = sample;
     if (followed.size === 0 && hops < LONG_HOPS && !this.#isCrowded) return;
     if (!isRuleOn(this.#options.disabledRules, RULE)) return;
     for (const exchange of followed.values()) {
@@ -353,7 +352,7 @@ export class ExchangeWatch {
     else findings.add(finding, nodes[0], { eventIndex: eventCount, atMicros: nowMicros });
   }
 
-  /** Names the link with the most recent messages, and what started them if they form a long chain. */
+  /** Names the link with the most recent messages, their types, and what started them if they form a long chain. */
   describeBusiestLink(): string | undefined {
     const { view } = this.#world;
     const samples = this.#samples.filter((sample) => sample !== undefined);
@@ -364,9 +363,21 @@ export class ExchangeWatch {
     if (busiest === undefined || busiest.length < 2) return undefined;
     const longest = busiest.sort((left, right) => right.hops - left.hops)[0]!;
     const link = `The busiest link was from ${view.nameOf(longest.from)} to ${view.nameOf(longest.to)}`;
-    if (longest.hops < LONG_HOPS) return link;
+    const types = this.#describeTypes(samples, longest);
+    if (longest.hops < LONG_HOPS) return link + types;
     const origin = this.#describeOrigin({ origin: longest.origin, members: new Set([longest.from, longest.to]) });
-    return `${link}, in a chain of at least ${longest.hops} messages, each caused by the one before. ${origin}`;
+    return `${link}, in a chain of at least ${longest.hops} messages, each caused by the one before${types}. ${origin}`;
+  }
+
+  /** Returns a sentence with the message types in each direction, or nothing for transport packets such as TCP's. */
+  #describeTypes(samples: readonly Sample[], link: Route): string {
+    const { view, nodes } = this.#world;
+    if (nodes[link.from]!.nodeKind.handshakeType !== undefined) return '';
+    const describe = (sender: NodeId, receiver: NodeId): string[] => {
+      const types = samples.filter(({ from, to }) => from === sender && to === receiver).map(({ type }) => type);
+      return types.length === 0 ? [] : [`${view.nameOf(sender)} kept sending ${listOf(types.sort())}`];
+    };
+    return `. On that link, ${[...describe(link.from, link.to), ...describe(link.to, link.from)].join(', and ')}`;
   }
 
   /** Names the event that started a chain, and the last fault before it. Prefers a fault that touches the chain. */
