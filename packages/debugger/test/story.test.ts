@@ -107,6 +107,24 @@ describe("a failure's story", () => {
     ]);
   });
 
+  it('shows the messages that repeat while the run waits for a check', () => {
+    const gracePeriod = { sinceMicros: () => 0, limitMicros: 3_000_000, isExplicit: true };
+    const deadlines = [
+      { property: 'ends', expected: 'ends', atMicros: 2_000_000, gracePeriod, check: () => 'n3 waits for n1' },
+    ];
+    const endless = relayScenario(Infinity);
+    const build: Scenario['build'] = (plan) => ({ ...endless.build(plan), deadlines });
+    const story = storyOf({ ...endless, plannedEndMicros: () => 2_000_000, build });
+    expect(story.filter((line) => line.includes('Afterward'))).toMatchInlineSnapshot(`
+      [
+        "#367 Afterward, n1 keeps sending thanks to n3 (10 times by 2.900763s). The last one: {count: 52}",
+        "#367 Afterward, n3 keeps sending thanks to n1 (10 times by 2.901373s). The last one: {count: 53}",
+        "#367 Afterward, n3 keeps sending rumor to n1 (10 times by 2.999430s). The last one: {text: "n3-29"}",
+        "#367 Afterward, n1 keeps sending rumor to n3 (10 times by 3.000000s). The last one: {text: "n1-29"}",
+      ]
+    `);
+  });
+
   it('shows a field that the check read, even if timers keep flipping it', () => {
     const blinker: AnyProgram = {
       ...bystander,

@@ -18,6 +18,7 @@ import { modelForStory, storyModelOf } from './origin-budget.ts';
 import { describeAssumptions } from './remarks/assumptions.ts';
 import { describeBootOutput, withException } from './remarks/exception.ts';
 import { findHealthyCalls } from './remarks/first-difference.ts';
+import { describeLaterMessages } from './remarks/later-messages.ts';
 import { describeEarlierFaults, describeHealing, describeInterventions } from './sentences/describe-faults.ts';
 
 /**
@@ -135,6 +136,7 @@ export function buildStory(model: RunModel, options: StoryOptions = {}): BuiltSt
     ...(ending.faults.length === 0 ? [] : describeHealing(events)),
     ...(eventIndex === 0 ? describeBootOutput(timeline) : []),
     ...lines,
+    ...describeLaterMessages(steps).map((text) => ({ eventIndex, atMicros, text, isWhole: true as const })),
     ...problems.map((text) => ({ eventIndex, atMicros, text })),
   ].sort((a, b) => a.eventIndex - b.eventIndex);
   const assumptions = foundIn === undefined ? [] : describeAssumptions(model, events);
