@@ -92,6 +92,23 @@ describe('a trigger', () => {
     expect(endsOf({})).toEqual([1_200, 1_200, 1_200]);
   });
 
+  it('only joins another one in the same event if it is stacked, and then starts after it', () => {
+    const restart = { fault: { kind: 'crash', nodes: [1] }, lastsMicros: 1 } as const;
+    expect(faultsOf([{}, restart]).map(({ kind }) => kind)).not.toContain('crash');
+    const [first, second] = faultsOf([{}, { ...restart, isStacked: true }]);
+    expect([first!.kind, second!.kind, second!.at - first!.at]).toEqual(['slow-link', 'crash', 2]);
+  });
+
+  it("gets the faults from `kinds` too, unless it's drawn alone", () => {
+    const countFaults = (isAlone: boolean): number => {
+      const faults: Options = { kinds: ['crash'], draw: () => ({ settings: null, faults: [], isAlone }) };
+      const scenario = defineScenario({ name: 'counters', nodes: { n: [3, counter] }, duration: '2s', faults });
+      return ['0', '1', '2'].flatMap((seed) => runSeed(scenario, seed).faultsFired).length;
+    };
+    expect(countFaults(false)).toBeGreaterThan(0);
+    expect(countFaults(true)).toBe(0);
+  });
+
   it('counts as untested until it fires, unless it is optional', () => {
     const checksOf = (trigger: Partial<Trigger>) => runSeed(scenarioWith([trigger]), '0').tested.checks;
     expect(checksOf({ when: 'grows:itmes' })).toEqual({ 'trigger on grows:itmes': 0 });

@@ -72,9 +72,6 @@ func (n *network) call(peer int, serviceMethod string, args, reply any) bool {
 	replies := make(chan encoded, 1)
 	n.lock.Lock()
 	n.calls[id] = replies
-	if n.service.IsValid() {
-		n.findHandler(method) // If there is none, the panic should name the caller's line.
-	}
 	n.lock.Unlock()
 	send(n.peers[peer], typeOf(method), method, id, request)
 

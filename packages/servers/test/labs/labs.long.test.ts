@@ -2,7 +2,15 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { callFromEventLoop, NO_FAULTS, runSeed, type RunReport, type Scenario } from '@barksim/sim-core';
+import {
+  callFromEventLoop,
+  NO_FAULTS,
+  runSeed,
+  SECOND,
+  type Plan,
+  type RunReport,
+  type Scenario,
+} from '@barksim/sim-core';
 import { needGo } from '../../../../testing/need-go.ts';
 import { sized, temporaryFolder } from '../../../../testing/test-kit.ts';
 import { labScenario, type LabOptions } from '../../src/labs/lab-scenario.ts';
@@ -25,10 +33,13 @@ function scenarioOf(folder: string, part: LabOptions['part'], more: Partial<LabO
   return labScenario({ name: 'test/lab', folder, part, nodeCount: 3, ...more });
 }
 
-async function run(scenario: Scenario, seed: string = NO_FAULTS): Promise<RunReport & { notes: string[] }> {
+async function run(scenario: Scenario, seed = NO_FAULTS, plan?: Plan): Promise<RunReport & { notes: string[] }> {
   const notes: string[] = [];
   const report = await callFromEventLoop(() =>
-    runSeed(scenario, seed, { trace: ({ kind, data }) => kind === 'note' && notes.push(String(data)) }),
+    runSeed(scenario, seed, {
+      ...(plan && { plan }),
+      trace: ({ kind, data }) => kind === 'note' && notes.push(String(data)),
+    }),
   );
   return { ...report, notes };
 }
@@ -42,6 +53,7 @@ describe('a tiny program', () => {
     ['A', 'all-lead', 'raft/election-safety', /n1.* n2|n2.* n1/],
     ['A', 'panics', 'node/no-exception', `panics at 6.5840/${lineOf('_ = peers')}: runtime error: index out of range`],
     ['A', 'deadlocks', 'the servers agree on a leader after the faults', `${lineOf('<-make').slice(5)} (chan receive)`],
+    ['A', 'misspells', 'node/no-exception', 'Raft has no RPC handler "Eco"'],
     ['B', 'applies-alone', 'servers apply the same commands', /applies "n\d.*" at index 1, but n\d applied/],
     ['B', 'skips-index', 'applyCh delivers commands in order', 'delivers <nil> at index 2 after index 0'],
     ['B', 'miscounts', 'applyCh delivers commands in order', 'at index 1, but Start returned index 2'],
@@ -58,10 +70,35 @@ describe('a tiny program', () => {
     expect(await runTiny('A', 'none')).toMatchObject({ verdict: 'pass', remarks: [] });
   });
 
-  it('gets a warning for a busy loop, which lets the other goroutines run', async () => {
-    const { verdict, remarks } = await runTiny('A', 'spins');
+  it.for([
+    ['spins', `busy loop at ${lineOf('for rf.index')}`],
+    ['jumps', `busy loop at ${lineOf('goto again')}`],
+    ['storms', 'RPC storm'],
+  ] as const)('only gets a warning if it %s', async ([mistake, warning]) => {
+    const { verdict, remarks } = await runTiny('A', mistake);
     expect(verdict).toBe('pass');
-    expect(JSON.stringify(remarks)).toContain(`busy loop at ${lineOf('for rf.index')}`);
+    expect(JSON.stringify(remarks)).toContain(warning);
+  });
+
+  it("can't hide a deadlock behind a crash", async () => {
+    const scenario = scenarioOf(checkOut(TINY), 'A', { env: { MISTAKE: 'deadlocks' } });
+    const { plan } = await run(scenario);
+    const faults = [{ kind: 'crash', nodes: [0, 1, 2], at: 3 * SECOND, until: 4 * SECOND }] as const;
+    const { violations } = await run(scenario, '0', { settings: plan.settings, faults });
+    expect(violations[0]?.seen).toContain('seems deadlocked');
+  });
+
+  it('makes one write for each save, although its persister uses two methods', async () => {
+    const writes: unknown[] = [];
+    const scenario = scenarioOf(checkOut(TINY), 'A', { nodeCount: 1, env: { MISTAKE: 'saves-twice' } });
+    await callFromEventLoop(() =>
+      runSeed(scenario, NO_FAULTS, { trace: (line) => line.kind === 'sync' && writes.push(line) }),
+    );
+    expect(writes).toHaveLength(2);
+  });
+
+  it('can have a handler in an embedded type', async () => {
+    expect(await runTiny('A', 'calls-embedded')).toMatchObject({ verdict: 'pass', notes: ['1', '1', '1'] });
   });
 
   it('has its log file shown as notes', async () => {
@@ -92,6 +129,11 @@ describe('etcd/raft behind the API', () => {
     const { verdict, tested } = await run(scenarioOf(checkOut(LIBRARY), 'A'));
     expect(verdict).toBe('pass');
     expect(Object.keys(tested.checks)).not.toContain('raft/log-matching');
+  });
+
+  it("elects two leaders if it doesn't save its vote, even without a view", async () => {
+    const forgetful = LIBRARY.replace('state, _ := json', 'saved.Hard.Vote = 0; $&').replace('BarksimView', 'unused');
+    expect(await findViolation(forgetful, 300)).toBe('raft/election-safety');
   });
 
   it('fails if it never saves', async () => {

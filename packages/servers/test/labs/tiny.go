@@ -16,7 +16,12 @@ type Raft struct {
 	me      int
 	applyCh chan ApplyMsg
 	index   int
+	counter
 }
+
+type counter struct{}
+
+func (counter) Count(_ Fields, reply *Fields) { reply.Zero = 1 }
 
 type Fields struct {
 	Zero   int
@@ -28,16 +33,37 @@ var mistake = os.Getenv("MISTAKE")
 
 func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg) *Raft {
 	rf := &Raft{me: me, applyCh: applyCh}
+	// A node that restarts is healthy.
+	if mistake == "deadlocks" && len(persister.ReadRaftState()) > 0 {
+		return rf
+	}
 	go func() {
 		time.Sleep(time.Second)
 		switch mistake {
 		case "panics":
 			_ = peers[len(peers)]
 		case "deadlocks":
+			persister.Save([]byte("x"), []byte("x"))
 			rf.mu.Lock()
 			applyCh <- <-make(chan ApplyMsg)
 		case "spins":
-			for rf.index <= len(peers)/2 { // Out of range.
+			for rf.index <= len(peers)/2 {
+			}
+		case "jumps":
+		again:
+			goto again
+		case "storms":
+			for peers[me].Call("Raft.Echo", Fields{}, &Fields{}) || true {
+			}
+		case "misspells":
+			peers[me].Call("Raft.Eco", Fields{}, &Fields{})
+		case "calls-embedded":
+			var reply Fields
+			peers[me].Call("Raft.Count", Fields{}, &reply)
+			fmt.Println(reply.Zero)
+		case "saves-twice":
+			for _, text := range []string{"old", "new"} {
+				persister.Save([]byte(text), []byte(text))
 			}
 		case "skips-index":
 			applyCh <- ApplyMsg{CommandValid: true, CommandIndex: 2}
