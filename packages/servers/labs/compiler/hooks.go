@@ -48,8 +48,18 @@ func (ps *Persister) BarksimIsLocked() bool {
 // findings describes the checkout as a whole.
 type findings struct {
 	hasCall, hasPersister bool
-	asksToInstall         bool // Whether the lab's tester calls CondInstallSnapshot, as it did until 2022.
+
+	// These tell us which year's rules the lab's tester follows.
+	asksToInstall  bool // Until 2022, it calls CondInstallSnapshot.
+	ingestsInOrder bool // Since 2022, it has ingestSnap, and rejects a repeated command in its snapshot tests.
 }
+
+const testerRules = `package main
+
+const asksToInstall = %t
+
+const allowsRepeats = %t
+`
 
 // addHooks returns the new contents of the files that need hooks.
 func addHooks(r request) (map[string]string, error) {
@@ -74,12 +84,13 @@ func addHooks(r request) (map[string]string, error) {
 		}
 	}
 	if !found.hasCall {
-		return nil, errors.New("cannot find the method ClientEnd.Call: expected it in labrpc")
+		return nil, errors.New("cannot find ClientEnd.Call(svcMeth, args, reply): expected the lab's own method in labrpc")
 	}
 	if !found.hasPersister {
 		return nil, errors.New("cannot find the type Persister: expected the fields mu, raftstate and snapshot")
 	}
-	overlay["barksim/service/tester.go"] = fmt.Sprintf("package main\n\nconst asksToInstall = %t\n", found.asksToInstall)
+	allowsRepeats := found.asksToInstall && !found.ingestsInOrder
+	overlay["barksim/service/tester.go"] = fmt.Sprintf(testerRules, found.asksToInstall, allowsRepeats)
 	return overlay, nil
 }
 
@@ -109,6 +120,7 @@ func (e *editor) visit(node ast.Node) {
 		}
 	case *ast.SelectorExpr:
 		e.asksToInstall = e.asksToInstall || e.isTester && node.Sel.Name == "CondInstallSnapshot"
+		e.ingestsInOrder = e.ingestsInOrder || e.isTester && node.Sel.Name == "ingestSnap"
 		e.useStandIn(node)
 	case *ast.TypeSpec:
 		if fields, ok := node.Type.(*ast.StructType); ok && node.Name.Name == "Persister" {
@@ -132,7 +144,8 @@ func (e *editor) visitFunction(function *ast.FuncDecl) {
 	if receiver == "Persister" {
 		e.insert(start, " defer barksimhooks.AfterPersisterCall();")
 	}
-	if receiver == "ClientEnd" && function.Name.Name == "Call" && path.Dir(e.name) == "labrpc" {
+	isCall := receiver == "ClientEnd" && function.Name.Name == "Call" && function.Type.Params.NumFields() == 3
+	if isCall && path.Dir(e.name) == "labrpc" {
 		// The method keeps its body under another name, because that uses the file's imports.
 		e.edits = append(e.edits, edit{function.Name.Pos(), function.Name.End(), "callInProcess"})
 		e.appendix += clientEndHooks

@@ -15,7 +15,7 @@ import (
 	"os/exec"
 	"os/signal"
 	"path/filepath"
-	"strings"
+	"regexp"
 	"syscall"
 )
 
@@ -55,10 +55,6 @@ func run() error {
 }
 
 func compile(overlay map[string]string) ([]byte, error) {
-	root, err := os.Getwd()
-	if err != nil {
-		return nil, err
-	}
 	folder, err := os.MkdirTemp("", "barksim-lab-")
 	if err != nil {
 		return nil, err
@@ -76,8 +72,9 @@ func compile(overlay map[string]string) ([]byte, error) {
 		"./barksim/service")
 	build.Env = append(os.Environ(), "GOOS=wasip1", "GOARCH=wasm", "GOTMPDIR="+folder)
 	if messages, err := build.CombinedOutput(); err != nil {
-		// Go names the overlay's copies.
-		return nil, errors.New(strings.ReplaceAll(string(messages), folder, root))
+		// Go names the overlay's copies, by an absolute or a relative path.
+		copies := regexp.MustCompile(`(?m)^.*` + filepath.Base(folder) + `[/\\]`)
+		return nil, errors.New(string(copies.ReplaceAll(messages, nil)))
 	}
 	return os.ReadFile(output)
 }

@@ -19,7 +19,7 @@ var AfterPersisterCall = func() {}
 // Notify ignores signals, which Go would wait for with a busy loop. The lab's tester has listened for them since 2025.
 func Notify(chan<- os.Signal, ...os.Signal) {}
 
-// Create returns the standard error stream. A solution only writes files for its debug output, which reports show.
+// Create returns the standard error stream. We assume that a solution only writes files for its debug output.
 func Create(name string) (*os.File, error) { return os.NewFile(2, name), nil }
 
 func OpenFile(name string, _ int, _ os.FileMode) (*os.File, error) { return Create(name) }

@@ -6,6 +6,7 @@ package main
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"regexp"
 	"runtime"
 	"slices"
@@ -23,7 +24,7 @@ const (
 	maxInterruptions = 50
 
 	// A server that makes this many calls within stormWindow has its calls delayed for the next second. The lab's
-	// unreliable network delays them just as long.
+	// unreliable network delays them by up to as much.
 	stormCalls  = 100
 	stormWindow = 100 * time.Millisecond
 	stormDelay  = 25 * time.Millisecond
@@ -55,7 +56,8 @@ func countIteration(place string) {
 	if interruptions[place]++; interruptions[place] == maxInterruptions {
 		barksim.Warn("busy loop at "+place, "the loop keeps running without waiting. Add a sleep or a sync.Cond")
 	}
-	time.Sleep(interruption)
+	// Several loops that wake up together would look like one that never ends.
+	time.Sleep(interruption/2 + rand.N(interruption))
 }
 
 var storm struct {
@@ -76,7 +78,8 @@ func dampStorm(method string) {
 	} else if storm.calls++; storm.calls == stormCalls {
 		storm.calmUntil = now.Add(time.Second)
 		if storm.count++; storm.count == maxStorms {
-			barksim.Warn("RPC storm", "over a thousand calls a second are sent, including "+method+". Look for a retry without a pause")
+			text := "there are over a thousand calls a second, including %s. Look for a retry without a pause"
+			barksim.Warn("RPC storm", fmt.Sprintf(text, method))
 		}
 	}
 }
@@ -93,7 +96,9 @@ func newWatchdog() func(takeLock func()) {
 			return
 		}
 		isLate = true
-		barksim.Expose("blockedAt", listWaits())
+		places := listWaits()
+		barksim.Expose("blockedAt", places)
+		barksim.Warn("Raft's lock is held while waiting", "goroutines are blocked at "+strings.Join(places, ", "))
 	})
 	return func(takeLock func()) {
 		timer.Reset(maxWait)
@@ -112,7 +117,7 @@ func listWaits() []string {
 	stacks := make([]byte, 1<<20)
 	stacks = stacks[:runtime.Stack(stacks, true)]
 	pattern := regexp.MustCompile(`(?s)^goroutine \d+ \[([^\],]+).*?\n\tlab/raft/(\S+)`)
-	var places []string
+	places := []string{}
 	for stack := range strings.SplitSeq(string(stacks), "\n\n") {
 		stack, _, _ = strings.Cut(stack, "\ncreated by")
 		if match := pattern.FindStringSubmatch(stack); match != nil {

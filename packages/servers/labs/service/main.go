@@ -1,5 +1,8 @@
 //go:build go1.27
 
+// In the lab, the servers share one random generator. Here, a constant seed would give them all the same timeouts.
+//go:debug randseednop=1
+
 // This command is the service on top of a student's Raft. Like the lab's tester, it only uses the public API: it starts
 // commands, reads applyCh and takes snapshots.
 //
@@ -9,6 +12,7 @@ package main
 import (
 	"bytes"
 	"encoding/json"
+	"reflect"
 	"slices"
 	"strconv"
 	"time"
@@ -91,7 +95,9 @@ var isLeading bool
 
 // observe exposes the student's view of the Raft state if there is one, and otherwise the term and role.
 func observe(rf server, onElected func()) {
-	viewer, hasView := rf.(interface{ BarksimView() any })
+	// Reflection accepts any return type.
+	viewer := reflect.ValueOf(rf).MethodByName("BarksimView")
+	hasView := viewer.IsValid()
 	watch := newWatchdog()
 	var last []byte
 	barksim.Observe(func() {
@@ -101,7 +107,7 @@ func observe(rf server, onElected func()) {
 		watch(func() {
 			term, isLeader = rf.GetState()
 			if hasView {
-				view = viewer.BarksimView()
+				view = viewer.Call(nil)[0].Interface()
 			}
 		})
 		// A GetState that takes no lock would show a half-done change during a save, which takes no time in the lab.

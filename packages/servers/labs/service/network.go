@@ -27,6 +27,10 @@ const (
 	replySuffix = "Reply"
 	// The message type for a method that isn't in options.Methods.
 	otherType = "rpc"
+
+	// By this time after the faults, every server has restarted and is serving.
+	settleMillis  = 1000
+	foreverMillis = 3_600_000
 )
 
 type network struct {
@@ -66,7 +70,12 @@ func (n *network) call(peer int, serviceMethod string, args, reply any) bool {
 	// The caller may share the arguments with other goroutines, so copy them before waiting.
 	request := marshal(args)
 	dampStorm(method)
-	deadline := elapsedMillis() + int64(options.CallTimeoutMillis)
+	waitMillis := options.CallTimeoutMillis
+	// Once no more messages are lost, a call waits for its handler however long that takes, as in the lab.
+	if elapsedMillis() > options.FaultsEndMillis+settleMillis {
+		waitMillis = foreverMillis
+	}
+	deadline := elapsedMillis() + int64(waitMillis)
 	// A counter would start over after a restart, and match a reply from before it.
 	id := strconv.FormatUint(rand.Uint64(), 36) + "@" + strconv.FormatInt(deadline, 10)
 	replies := make(chan encoded, 1)
@@ -75,7 +84,7 @@ func (n *network) call(peer int, serviceMethod string, args, reply any) bool {
 	n.lock.Unlock()
 	send(n.peers[peer], typeOf(method), method, id, request)
 
-	timeout := time.NewTimer(options.CallTimeoutMillis * time.Millisecond)
+	timeout := time.NewTimer(waitMillis * time.Millisecond)
 	defer timeout.Stop()
 	select {
 	case value := <-replies:

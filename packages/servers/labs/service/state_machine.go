@@ -67,8 +67,12 @@ func (m *stateMachine) apply(rf server, applyMsg any) {
 
 func (m *stateMachine) execute(rf server, index int, command any) {
 	last := len(m.commands)
+	promised, isOwn := m.promised[fmt.Sprint(command)]
+	if index < 1 && isOwn {
+		report(mistakes{Order: fmt.Sprintf("applyCh delivers %q at index %d, but the lab counts from 1", command, index)})
+	}
 	if index == last+1 {
-		if promised, isOwn := m.promised[fmt.Sprint(command)]; isOwn && promised != index {
+		if isOwn && promised != index {
 			text := fmt.Sprintf("applyCh delivers %q at index %d, but Start returned index %d", command, index, promised)
 			report(mistakes{Order: text})
 		}
@@ -85,10 +89,11 @@ func (m *stateMachine) execute(rf server, index int, command any) {
 		return
 	}
 	text := fmt.Sprintf("applyCh delivers %#v at index %d after index %d", command, index, last)
-	if index > last || (index > 0 && !reflect.DeepEqual(command, m.commands[index-1])) {
+	// The lab's tester ignores a dummy entry at index 0, and only objects to repeats in its snapshot tests.
+	mayRepeat := allowsRepeats || options.SnapshotInterval == 0
+	if index > last || index > 0 && (!mayRepeat || !reflect.DeepEqual(command, m.commands[index-1])) {
 		report(mistakes{Order: text})
-	} else {
-		// Some of the lab's tests allow this, and a service can skip the command.
+	} else if index > 0 {
 		barksim.Warn("a command is applied twice", text)
 	}
 }

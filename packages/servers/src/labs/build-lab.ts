@@ -1,4 +1,4 @@
-/** Compiles a lab checkout to WebAssembly, and caches the result. The Go code in `packages/servers/labs` does the work. */
+/** Compiles a lab checkout to WebAssembly with `packages/servers/labs/compiler`, and caches the result. */
 import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';

@@ -48,7 +48,7 @@ function listSources(root: string, folder: string): string[] {
 
 const METHOD = /^func\s*\(\w*\s*\*?Raft\)\s*(\w+)/gm;
 
-/** Guesses the names of Raft's methods. They only label messages and reports, so a miss changes no verdict. */
+/** Guesses the names of Raft's methods. A miss only changes labels and messages, and never a verdict. */
 export function guessMethods({ raft, sources }: LabCheckout): string[] {
   const texts = [...sources].flatMap(([file, text]) => (path.posix.dirname(file) === raft ? [text] : []));
   return [...new Set(texts.flatMap((text) => Array.from(text.matchAll(METHOD), ([, name]) => name!)))];

@@ -1,4 +1,4 @@
-/** The checks that only need the lab's public API. They read the values that `packages/servers/labs/service` exposes. */
+/** The checks that only need the lab's public API. They read what `packages/servers/labs/service` exposes. */
 import { always, MILLISECOND, observer, type Check, type NodeView } from '@barksim/authoring';
 import { checkOf } from '@barksim/authoring/internal';
 import type { RaftView } from '@barksim/authoring/raft';

@@ -47,7 +47,7 @@ export function labFaults({ until, hasCrashes, hasFixedCount }: LabFaultOptions)
       return {
         settings: delays.length === 0 ? settings : { ...settings, callTimeoutMillis: LONGEST_CALL_MILLIS },
         faults: delays,
-        triggers: drawChase(random, nodes, hasCrashes),
+        triggers: drawChase(random, nodes, { hasCrashes, hasCommands: settings.pauseMillis > 0 }),
         isAlone: true,
       };
     },
@@ -58,7 +58,7 @@ export function labFaults({ until, hasCrashes, hasFixedCount }: LabFaultOptions)
   };
 }
 
-/** A restart would hide a deadlock, so a server doesn't crash while its lock seems to be stuck. */
+/** A restart would hide a deadlock, so a server no longer crashes once we've noticed that its lock is stuck. */
 function keepsDeadlocks(view: WorldView, fault: Fault): boolean {
   const isBlocked = (node: NodeId): boolean => {
     const { blockedAt }: Exposed = view.stateOf(node)?.exposed ?? {};
@@ -72,11 +72,16 @@ function keepsDeadlocks(view: WorldView, fault: Fault): boolean {
  * one before, so a bare majority keeps working and the logs diverge quickly. Some runs also restart servers at the same
  * moment, before the leader can remind them of their votes or entries.
  */
-function drawChase(random: RandomStream, nodes: readonly NodeId[], hasCrashes: boolean): Trigger[] {
+function drawChase(
+  random: RandomStream,
+  nodes: readonly NodeId[],
+  { hasCrashes, hasCommands }: { readonly hasCrashes: boolean; readonly hasCommands: boolean },
+): Trigger[] {
   const hold = random.chance(500_000);
   const restartPpm = hasCrashes ? random.pick([0, 0, 300_000, 700_000]) : 0;
+  // Without commands, a leader that we spared would lead until the end.
   const moments = [
-    { when: 'raft/elected', ppm: random.pick([100_000, 300_000, 600_000, 900_000]) },
+    { when: 'raft/elected', ppm: hasCommands ? random.pick([100_000, 300_000, 600_000, 900_000]) : 1_000_000 },
     { when: 'grows:exposed.appliedAsLeader', ppm: random.pick([300_000, 600_000, 1_000_000]) },
   ];
   return moments.flatMap(({ when, ppm }) => {

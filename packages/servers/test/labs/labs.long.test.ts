@@ -57,6 +57,7 @@ describe('a tiny program', () => {
     ['B', 'applies-alone', 'servers apply the same commands', /applies "n\d.*" at index 1, but n\d applied/],
     ['B', 'skips-index', 'applyCh delivers commands in order', 'delivers <nil> at index 2 after index 0'],
     ['B', 'miscounts', 'applyCh delivers commands in order', 'at index 1, but Start returned index 2'],
+    ['B', 'counts-from-zero', 'applyCh delivers commands in order', 'at index 0, but the lab counts from 1'],
     ['B', 'none', 'every server applies a new command after the faults', 'use --lab A'],
     ['D', 'only-applies', 'the servers save their snapshots', 'Snapshot() was called on n1, but no persister has one'],
     ['D', 'invents-snapshot', 'snapshots are correct', 'a snapshot of 4 bytes that was never passed to Snapshot()'],
@@ -74,6 +75,7 @@ describe('a tiny program', () => {
     ['spins', `busy loop at ${lineOf('for rf.index')}`],
     ['jumps', `busy loop at ${lineOf('goto again')}`],
     ['storms', 'RPC storm'],
+    ['calls-with-lock', "Raft's lock is held while waiting"],
   ] as const)('only gets a warning if it %s', async ([mistake, warning]) => {
     const { verdict, remarks } = await runTiny('A', mistake);
     expect(verdict).toBe('pass');
@@ -95,6 +97,21 @@ describe('a tiny program', () => {
       runSeed(scenario, NO_FAULTS, { trace: (line) => line.kind === 'sync' && writes.push(line) }),
     );
     expect(writes).toHaveLength(2);
+  });
+
+  it("may only repeat a command without snapshots, as in the lab's tests", async () => {
+    const scenario = scenarioOf(checkOut(TINY), 'B', { env: { MISTAKE: 'repeats' } });
+    const { verdict, plan } = await run(scenario);
+    expect(verdict).toBe('pass');
+    const { violations } = await run(scenario, '0', {
+      settings: { ...plan.settings, snapshotInterval: 3 },
+      faults: [],
+    });
+    expect(violations[0]?.seen).toContain('at index 1 after index 1');
+  });
+
+  it('gets different random numbers on each server, even with a constant seed', async () => {
+    expect(new Set((await runTiny('A', 'seeds')).notes).size).toBe(3);
   });
 
   it('can have a handler in an embedded type', async () => {
@@ -150,7 +167,9 @@ describe('a checkout', () => {
     for (const inside of ['.', 'src', 'src/raft']) scenarioOf(path.join(folder, inside), 'A', { onBuild });
     expect(onBuild).toHaveBeenCalledTimes(1);
     fs.appendFileSync(path.join(folder, 'src/raft/raft.go'), 'var unfinished =');
-    expect(() => scenarioOf(folder, 'A')).toThrow(/cannot compile the lab .*checkout-\w+\/src\/raft\/raft\.go:\d+/s);
+    expect(() => scenarioOf(folder, 'A')).toThrow(
+      /cannot compile the lab .*checkout-\w+\/src .*\| raft\/raft\.go:\d+/s,
+    );
     expect(fs.readdirSync(folder, { recursive: true })).toEqual(before);
   });
 

@@ -141,7 +141,7 @@ func (rf *Raft) GetState() (int, bool) {
 	return int(status.Term), status.RaftState == etcd.StateLeader
 }
 
-func (rf *Raft) BarksimView() interface{} {
+func (rf *Raft) BarksimView() map[string]interface{} {
 	rf.mu.Lock()
 	defer rf.mu.Unlock()
 	status := rf.node.BasicStatus()

@@ -4,6 +4,7 @@ package raft
 import (
 	"encoding/gob"
 	"fmt"
+	"math/rand"
 	"os"
 	"sync"
 	"time"
@@ -72,6 +73,17 @@ func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan 
 			for index := 1; index <= 10; index++ {
 				applyCh <- ApplyMsg{CommandValid: true, Command: "n1a-99999", CommandIndex: index}
 			}
+		case "repeats":
+			for range [2]int{} {
+				applyCh <- ApplyMsg{CommandValid: true, Command: "n1a-99999", CommandIndex: 1}
+			}
+		case "calls-with-lock":
+			rf.mu.Lock()
+			peers[me].Call("Raft.Lock", Fields{}, &Fields{})
+			rf.mu.Unlock()
+		case "seeds":
+			rand.Seed(42)
+			fmt.Println(rand.Int())
 		case "invents-snapshot":
 			applyCh <- ApplyMsg{SnapshotValid: true, Snapshot: []byte("oops")}
 		case "logs":
@@ -96,6 +108,10 @@ func (rf *Raft) Echo(args Fields, reply *Fields) {
 	*reply = args
 }
 
+func (rf *Raft) Lock(Fields, *Fields) {
+	rf.GetState()
+}
+
 func (rf *Raft) GetState() (int, bool) {
 	rf.mu.Lock()
 	defer rf.mu.Unlock()
@@ -106,6 +122,10 @@ func (rf *Raft) Start(command interface{}) (int, int, bool) {
 	if mistake == "applies-alone" {
 		rf.index++
 		rf.applyCh <- ApplyMsg{CommandValid: true, Command: command, CommandIndex: rf.index}
+	}
+	if mistake == "counts-from-zero" {
+		go func() { rf.applyCh <- ApplyMsg{CommandValid: true, Command: command} }()
+		return 0, 1, true
 	}
 	if mistake == "miscounts" && rf.me == 0 {
 		go func() { rf.applyCh <- ApplyMsg{CommandValid: true, Command: command, CommandIndex: 1} }()

@@ -43,8 +43,8 @@ export interface TriggerOf<F> {
   /** Whether to end all previously triggered faults before starting this one. Default: false. */
   readonly endsOthers?: boolean;
   /**
-   * Whether to fire even if an earlier trigger in the list has fired in the same event. The fault then starts right
-   * after that trigger's fault. Default: false.
+   * Whether to fire even if an earlier trigger in the list has fired in the same event. It then ignores `calmMicros`,
+   * and its fault starts right after the other one. It can still fire by itself. Default: false.
    */
   readonly isStacked?: boolean;
   /**
