@@ -3,7 +3,6 @@ import {
   callOptions,
   checkArguments,
   rememberCaller,
-  type ConfiguredBy,
   type Counts,
   type Harms,
   type Micros,
@@ -122,7 +121,7 @@ function describe(definition: Definition): Scenario {
       written: faults.fixed,
       roles: Object.keys(roles),
     },
-    describeUntried: (coverage) => findUntried(definition, coverage, scenario.configuredBy),
+    describeUntried: (coverage) => findUntried(definition, coverage, hasFile()),
     describeAssumptions: (plan, needsReordering) =>
       hasFile() ? describeAssumptions(faults, plan.faults, needsReordering) : [],
     prepare: () => sample().cluster.prepare(),
@@ -165,23 +164,14 @@ function describe(definition: Definition): Scenario {
   return scenario;
 }
 
-function findUntried(
-  definition: Definition,
-  coverage: Counts,
-  configuredBy: ConfiguredBy = 'file',
-): string | undefined {
-  if (configuredBy === 'preset') return undefined;
+function findUntried(definition: Definition, coverage: Counts, hasFile: boolean): string | undefined {
   const { faults: allowed, learned } = definition;
   const { plan, cluster } = definition.sample();
   const isProfiled = allowed.isDrawn && learned !== undefined;
   const profiled = isProfiled
     ? { allowed, profile: definition.profile, targets: definition.targetsIn(plan) }
     : undefined;
-  const described = {
-    nodes: cluster.faultTargets(allowed.on),
-    serverGroups: cluster.serverGroups,
-    hasFile: configuredBy === 'file',
-  };
+  const described = { nodes: cluster.faultTargets(allowed.on), serverGroups: cluster.serverGroups, hasFile };
   return describeUntried(allowed, described, profiled, coverage);
 }
 

@@ -245,7 +245,6 @@ it.each<[Options, string]>([
 it('a pass without a scenario file only lists faults that the user can turn on', () => {
   const scenario = scenarioOf({ faults: ['crash'] });
   expect(Object.assign(scenario, { configuredBy: 'options' }).describeUntried!({})).toContain('(not in --faults)');
-  expect(Object.assign(scenario, { configuredBy: 'preset' }).describeUntried!({})).toBeUndefined();
 });
 
 it.each<[Options['faults'], string]>([

@@ -9,7 +9,7 @@ import {
 } from '@barksim/sim-core';
 import { DEFAULT_FAULTS } from './default-faults.ts';
 import type { FaultPlan } from './fault-plan.ts';
-import { explainFutility, isMeaningful, NEEDS_LOST, type ProfiledScenario } from './fault-uses.ts';
+import { explainFutility, isMeaningful, type ProfiledScenario } from './fault-uses.ts';
 
 /** An assumption in words, and the entry in `faults` that declares it. */
 interface Assumption {
@@ -27,12 +27,6 @@ interface DescribedCluster {
 
 const ORDERED: Assumption = { words: 'messages arrive in order', option: 'orderedMessages: true' };
 const WIPED: Assumption = { words: 'a failed first boot ends with a wiped disk', option: 'atomicFirstBoot: true' };
-const NOT_LISTED = 'not in `faults`';
-/** Replaces the reasons that name an option in a scenario file. */
-const WITHOUT_FILE = new Map([
-  [NOT_LISTED, 'not in --faults'],
-  [NEEDS_LOST, 'needs a scenario file'],
-]);
 const WRITE_ERRORS = ['file-error', 'disk-full', 'disk-errors'];
 /** The bounds that reports suggest: a generous one for NTP, and the one that Spanner assumes for quartz. */
 const SUGGESTED = { skewMillis: 250, driftPpm: 200 };
@@ -46,21 +40,19 @@ export function describeUntried(
 ): string | undefined {
   const wasTried = (kind: string): boolean => `effect/${kind}` in coverage || `call-fault/${kind}` in coverage;
   const wordsByReason = new Map<string, string[]>();
-  const add = (given: string, words: string): void => {
-    const reason = hasFile ? given : (WITHOUT_FILE.get(given) ?? given);
+  const add = (reason: string, words: string) =>
     wordsByReason.set(reason, [...(wordsByReason.get(reason) ?? []), words]);
-  };
   const limited = `limited by \`faults.${allowed.limitOption}\``;
   for (const { kind, words } of DEFAULT_FAULTS) {
     if (words === undefined || wasTried(kind) || !isMeaningful(kind, nodes)) continue;
     const isVetoed = allowed.limitOption !== undefined && `unfired/${kind}` in coverage;
-    add(isVetoed ? limited : explainUntried(kind, allowed, profiled), words);
+    add(isVetoed ? limited : explainUntried(kind, allowed, profiled, hasFile), words);
   }
   const spared = serverGroups.filter((group) => allowed.on?.includes(group) === false);
   if (spared.length > 0) add('not in `faults.on`', `crashes of ${spared.join(' or ')}`);
   const hasBrokenDisk = FAULT_DEFINITIONS.some(({ kind, damagesDurable }) => damagesDurable === true && wasTried(kind));
   const usesDisks = (profiled?.profile.diskUsers.length ?? 0) > 0;
-  if (usesDisks && !WRITE_ERRORS.some(wasTried)) add(explainIntactWrites(allowed, profiled!), 'failed writes');
+  if (usesDisks && !WRITE_ERRORS.some(wasTried)) add(explainIntactWrites(allowed, profiled!, hasFile), 'failed writes');
   if (usesDisks && allowed.hasAtomicFirstBoot) add('excluded in `faults`', 'faults in a first boot');
   if ('fault/vetoed-at-boot' in coverage) add(limited, 'some faults in a first boot');
   if (usesDisks && !hasBrokenDisk) add('opt-in', 'broken disks');
@@ -68,18 +60,25 @@ export function describeUntried(
   return parts.length === 0 ? undefined : parts.join('; ');
 }
 
-function explainUntried(kind: FaultKind, allowed: FaultPlan, profiled: ProfiledScenario | undefined): string {
+function explainUntried(
+  kind: FaultKind,
+  allowed: FaultPlan,
+  profiled: ProfiledScenario | undefined,
+  hasFile: boolean,
+): string {
   if (allowed.excludes(kind)) return 'excluded in `faults`';
-  if (!allowed.draws(kind)) return allowed.isDefault ? "the kit's nodes have no disk" : NOT_LISTED;
+  if (!hasFile && !allowed.draws(kind)) return 'not in --faults';
+  if (!hasFile && kind === 'lost-member') return 'needs a scenario file';
+  if (!allowed.draws(kind)) return allowed.isDefault ? "the kit's nodes have no disk" : 'not in `faults`';
   return (profiled && explainFutility(kind, profiled)) ?? 'run more seeds';
 }
 
-function explainIntactWrites(allowed: FaultPlan, profiled: ProfiledScenario): string {
+function explainIntactWrites(allowed: FaultPlan, profiled: ProfiledScenario, hasFile: boolean): string {
   const { groups, ownServers } = profiled.targets;
   const isOwn = profiled.profile.diskUsers.some((group) => groups[group]?.some((id) => ownServers.includes(id)));
   if (!isOwn) return 'they apply to none of your programs';
   const writesNothing = allowed.draws('call-fault') && profiled.profile.calls.every(({ medium }) => medium !== 'file');
-  return writesNothing ? 'no node writes anything' : explainUntried('call-fault', allowed, profiled);
+  return writesNothing ? 'no node writes anything' : explainUntried('call-fault', allowed, profiled, hasFile);
 }
 
 /** Describes each assumption that would rule out a shrunk run, and the line that declares it. */

@@ -6,9 +6,6 @@ import type { FaultTargets } from './fault-targets.ts';
 import { hasFeature, type SwarmCluster } from './kinds/drawing.ts';
 import type { ActivityProfile } from './profile.ts';
 
-/** The reason why `lost-member` isn't tried by default. */
-export const NEEDS_LOST = 'set `faults.atMost.lost`';
-
 type Nodes = Pick<FaultTargets, 'nodeCount' | 'servers' | 'ownServers' | 'groups' | 'nodeKinds'>;
 
 export interface ProfiledScenario {
@@ -57,7 +54,7 @@ export function explainFutility(kind: FaultKind, scenario: ProfiledScenario): st
   }
   if (kind === 'lost-member' && allowed.maxLost === 0) {
     const isReplaceable = targets.memberGroups?.some(({ replaceable }) => replaceable.length > 0) === true;
-    if (!isReplaceable || targets.awaitsFailovers !== true) return NEEDS_LOST;
+    if (!isReplaceable || targets.awaitsFailovers !== true) return 'set `faults.atMost.lost`';
   }
   if (kind === 'deploy' && targets.deployed?.length === 0) return 'only your own programs get them';
   if (allowed.limitsClocks && kind === 'clock-jitter') return 'clock errors are bounded';

@@ -70,7 +70,7 @@ export function labScenario(options: LabOptions): Scenario {
     snapshotInterval: hasSnapshots ? random.pick([0, 3, 10]) : 0,
     slackMillis: random.pick([0, 25, 25, 25, 25, 25, 25, 25]),
   });
-  return defineScenario({
+  const scenario = defineScenario({
     name,
     settings,
     nodes: ({ count, ...drawn }) => ({
@@ -86,6 +86,8 @@ export function labScenario(options: LabOptions): Scenario {
       ...(hasSnapshots ? [correctSnapshots, savesSnapshots] : []),
     ],
   });
+  // The lab rules out all other faults, so there's no point in listing them.
+  return Object.assign(scenario, { describeUntried: () => undefined });
 }
 
 /** Leaves out the log, whose rules could never be tested without commands. */

@@ -55,7 +55,7 @@ export const RECOVERED = 'recovered/';
 
 /**
  * How the user can change a scenario, which decides the advice that reports give: in its `file`, with command-line
- * `options` such as `--disable`, or not at all if it's a `preset` that barksim provides.
+ * `options` such as `--disable`, or hardly at all, if it's a `preset` whose rules barksim decides.
  */
 export type ConfiguredBy = 'file' | 'options' | 'preset';
 

@@ -55,6 +55,6 @@ function findLaterMessages(steps: Steps): TraceLine[] {
 
 function describeFields({ data }: TraceLine): string {
   const isLong = (value: unknown): boolean => typeof value === 'string' && value.length > MAX_STRING_LENGTH;
-  const fields = Object.entries(data as object).map(([name, value]) => [name, isLong(value) ? '…' : value]);
-  return describeValue(Object.fromEntries(fields.filter(([name]) => name !== 'type')), { width: MESSAGE_WIDTH });
+  const fields = Object.entries(data as object).filter(([name, value]) => name !== 'type' && !isLong(value));
+  return describeValue(Object.fromEntries(fields), { width: MESSAGE_WIDTH });
 }
