@@ -67,7 +67,8 @@ func step() {
 		}
 		delay = max(delay, minPollingDelay)
 	}
-	micros := (delay + time.Microsecond - 1).Microseconds()
+	// A real sleep always takes longer than requested, and programs that compare times count on that.
+	micros := delay.Microseconds() + 1
 	emit("timer", field{"name", "wakeup"}, field{"afterMicros", int(micros)})
 }
 

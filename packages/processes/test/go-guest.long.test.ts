@@ -39,7 +39,7 @@ it('runs a background goroutine on virtual time, and reports where it panics', a
       panic("too late")
     }() }) }`);
   expect((await run(file)).violations).toMatchObject([
-    { atMicros: SECOND, seen: expect.stringContaining('n panics at guest/main.go:5: too late') },
+    { atMicros: SECOND + 1, seen: expect.stringContaining('n panics at guest/main.go:5: too late') },
   ]);
 });
 

@@ -22,6 +22,8 @@ export interface Caller {
   readonly runsGoroutines: boolean;
   /** The unread value of the idle descriptor: how long the module wanted to sleep, or -1 for indefinitely. */
   idleNanos: bigint | undefined;
+  /** How often the module has read the wall clock. */
+  clockReads: number;
   print(text: string): void;
 }
 
@@ -112,10 +114,14 @@ export const SYSTEM_CALLS: Readonly<Record<string, SystemCall>> = {
     memory.writeUInt32LE(written, writtenAt);
     return SUCCESS;
   },
-  clock_time_get({ host, memory, epochMicros }, clock, _precision, at) {
+  clock_time_get(caller, clock, _precision, at) {
+    const { host, memory, epochMicros } = caller;
     const micros = clock === WALL_CLOCK ? epochMicros + host.clock.wall() : UPTIME_MICROS + host.clock.monotonic();
+    // Programs count on a later timestamp being greater, so taking one costs a nanosecond. Schedulers only read the
+    // monotonic clock, which has to stand still for them to become idle.
+    if (clock === WALL_CLOCK) caller.clockReads += 1;
     // Add the node id, so that programs that seed their RNG from the clock get a different seed on each node.
-    memory.writeBigInt64LE(BigInt(micros) * 1_000n + BigInt(host.id), at);
+    memory.writeBigInt64LE(BigInt(micros) * 1_000n + BigInt(host.id + caller.clockReads), at);
     return SUCCESS;
   },
   random_get({ host, memory }, start, length) {

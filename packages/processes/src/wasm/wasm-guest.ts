@@ -32,6 +32,7 @@ export class WasmGuest implements Caller {
   /** The node's interface to the engine during the current event. */
   host: Host;
   idleNanos: bigint | undefined;
+  clockReads = 0;
   /** The latest timer with each name. */
   readonly timers = new Map<string, TimerId>();
   readonly #instance: GuestInstance;

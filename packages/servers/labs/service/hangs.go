@@ -17,8 +17,9 @@ import (
 )
 
 const (
-	// Loops are interrupted after this many iterations in which no time has passed.
+	// Loops are interrupted after this many iterations within an instant. Only reading the clock takes time.
 	maxIterations = 2000
+	instant       = 100 * time.Microsecond
 	interruption  = 10 * time.Millisecond
 	// A loop that is interrupted this often is reported.
 	maxInterruptions = 50
@@ -49,7 +50,7 @@ func countIteration(place string) {
 		return
 	}
 	iterations = 0
-	if now := time.Now(); !now.Equal(countedSince) {
+	if now := time.Now(); now.Sub(countedSince) > instant {
 		countedSince = now
 		return
 	}

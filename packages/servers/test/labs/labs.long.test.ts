@@ -110,6 +110,10 @@ describe('a tiny program', () => {
     expect(violations[0]?.seen).toContain('at index 1 after index 1');
   });
 
+  it('never reads the same time twice, and sleeps longer than it asked to', async () => {
+    expect((await runTiny('A', 'compares-times')).notes).toEqual(Array(3).fill('true true'));
+  });
+
   it('gets different random numbers on each server, even with a constant seed', async () => {
     expect(new Set((await runTiny('A', 'seeds')).notes).size).toBe(3);
   });

@@ -81,6 +81,12 @@ func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan 
 			rf.mu.Lock()
 			peers[me].Call("Raft.Lock", Fields{}, &Fields{})
 			rf.mu.Unlock()
+		case "compares-times":
+			start := time.Now()
+			isLater := time.Now().After(start)
+			start = time.Now()
+			time.Sleep(time.Millisecond)
+			fmt.Println(isLater, time.Since(start) > time.Millisecond)
 		case "seeds":
 			rand.Seed(42)
 			fmt.Println(rand.Int())
