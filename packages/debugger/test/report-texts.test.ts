@@ -14,6 +14,7 @@ it.each<[object, string]>([
   [{ type: 'records', first: 2, last: 2 }, 'record 2 of log a'],
   [{ type: 'removal', first: 2, last: 3 }, 'the removal of records 2 to 3 of log a'],
   [{ type: 'cell', before: 2, after: 1 }, 'cell a reverts from 2 to 1'],
+  [{ type: 'cell', before: 'x'.repeat(200), after: 'x'.repeat(201) }, 'cell a reverts to its earlier value'],
   [{ type: 'cell', before: 2 }, 'cell a is gone (it was 2)'],
   [{ type: 'cell', before: { b: 1, c: [2] }, after: { b: 1, c: [3] } }, 'cell a.c[0] reverts from 2 to 3'],
   [{ type: 'file', before: null, after: 4 }, 'file a is restored to 4 bytes'],

@@ -108,7 +108,7 @@ export class Narration {
       const lines = hidesLog ? event.lines.filter((line) => factOf(line, 'placed-note') === undefined) : event.lines;
       // Several nodes can boot in one event.
       const own = lines.filter((line) => (line.node ?? node) === node);
-      const sentences: PlainSentence[] = [
+      const all: PlainSentence[] = [
         ...(nodes.narratorOf(node).event?.(narrated) ?? []).map((sentence) => ({
           ...sentence,
           kind: kindOfText('narrator', predicateOf({ node, text: sentence.text })),
@@ -117,6 +117,7 @@ export class Narration {
         ...(this.#calls.get(eventIndex) ?? []).filter((sentence) => sentence.node === node),
         ...own.flatMap((line) => narrateLine(node, line, this.operations)),
       ].map((sentence) => mask(sentence));
+      const sentences = nodes.hasDebugLog(node) ? limitNotes(all) : all;
       sentences.push(...this.#narrateExposed(event, change));
       if (sentences.length === 0 && this.#isUnnarrated(node)) {
         const sent = lines.filter(({ kind, from, to }) => kind === 'send' && from === node && to !== node);
@@ -230,4 +231,11 @@ export class Narration {
       ? `has been waiting for ${oldest.call} since ${formatMicros(this.eventAt(oldest.start)!.atMicros)}`
       : '';
   }
+}
+
+/** A debug log would crowd out the protocol's steps, so this only keeps its last line, and only next to such a step. */
+function limitNotes(sentences: readonly PlainSentence[]): PlainSentence[] {
+  const steps = sentences.filter(({ isNote }) => isNote !== true);
+  const last = sentences.findLast(({ isNote }) => isNote);
+  return steps.length === 0 || last === undefined ? steps : [...steps, { ...last, importance: 0 }];
 }

@@ -57,6 +57,12 @@ export class RunNodes {
     return this.blackBoxes.includes(node) && this.narratorOf(node).replica !== undefined;
   }
 
+  /** Whether the node is a compiled module whose protocol steps are narrated, so that its output only adds detail. */
+  hasDebugLog(node: string): boolean {
+    const { canCheckpoint, features } = nodeKindOf(this.#specs.get(node)!.program);
+    return !canCheckpoint && !features.includes('connections') && this.narratorOf(node).replica !== undefined;
+  }
+
   isStateMachine(node: string): boolean {
     return nodeKindOf(this.#specs.get(node)!.program).canCheckpoint;
   }

@@ -60,6 +60,8 @@ function describeWrite(write: LostWrite): string {
 
 function describeUndoing(subject: string, before: string | undefined, after: string | undefined): string {
   if (before === undefined) return `${subject} is restored to ${after}`;
+  // Long values, such as encoded ones, often only differ in the part that isn't shown.
+  if (before === after) return `${subject} reverts to its earlier value`;
   return after === undefined
     ? `${subject} is gone (it was ${before})`
     : `${subject} reverts from ${before} to ${after}`;
