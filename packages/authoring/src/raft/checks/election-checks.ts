@@ -203,7 +203,12 @@ export function checkVotesKept(run: WatchedRun, term: number, electors: Members)
   if (isQuorum(keepers, electors)) return;
   const where = reader.hasDisk ? 'on the disks' : 'in the states';
   const election = `${run.name(leader)} was elected in term ${term}`;
-  const seen = `${election}, but its votes are ${where} of only ${countIn(keepers, electors)}`;
+  // Views that lag are only conclusive after a restart.
+  const restarted = run.viewsLag
+    ? run.memory.nodes.flatMap((_known, node) => (has(keepers, node) ? [] : run.name(node)))
+    : [];
+  const cause = restarted.length === 0 ? '' : `: ${restarted.join(' and ')} restarted without a vote for it`;
+  const seen = `${election}, but its votes are ${where} of only ${countIn(keepers, electors)}${cause}`;
   run.violation('raft/elected-by-quorum', seen, [leader], electedInEvent);
 }
 
