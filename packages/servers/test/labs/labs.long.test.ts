@@ -2,8 +2,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { withStory } from '@barksim/debugger';
 import {
   callFromEventLoop,
+  failureOf,
   NO_FAULTS,
   runSeed,
   SECOND,
@@ -120,6 +122,14 @@ describe('a tiny program', () => {
 
   it('can have a handler in an embedded type', async () => {
     expect(await runTiny('A', 'calls-embedded')).toMatchObject({ verdict: 'pass', notes: ['1', '1', '1'] });
+  });
+
+  it("only has an event's last line of output in the story", async () => {
+    const scenario = scenarioOf(checkOut(TINY), 'B', { env: { MISTAKE: 'applies-alone' } });
+    const failure = failureOf(scenario, await run(scenario))!;
+    const story = JSON.stringify((await callFromEventLoop(() => withStory(scenario, failure))).story);
+    expect(story).toContain('last line');
+    expect(story).not.toContain('first line');
   });
 
   it('has its log file shown as notes', async () => {

@@ -126,6 +126,7 @@ func (rf *Raft) GetState() (int, bool) {
 
 func (rf *Raft) Start(command interface{}) (int, int, bool) {
 	if mistake == "applies-alone" {
+		fmt.Println("first line\nlast line")
 		rf.index++
 		rf.applyCh <- ApplyMsg{CommandValid: true, Command: command, CommandIndex: rf.index}
 	}
