@@ -1,4 +1,5 @@
 /** Finds the scenarios that the CLI can run, both in the user's project and among the built-in ones. */
+import fs from 'node:fs';
 import path from 'node:path';
 import {
   DEFAULT_OUT_DIRECTORY,
@@ -57,7 +58,12 @@ export async function findScenario(
     const scenario = scenarios.find(({ name }) => name === preferred) ?? onlyScenario(scenarios, wanted);
     return { scenario, catalogUrl: catalogUrlOf('file', file), failures };
   }
-  return findByName(catalog, layout, wanted, 'expected a name from `barksim list`, or a file such as sim/store.sim.ts');
+  const isGoProject = ['go.mod', '../go.mod', 'src/go.mod'].some((name) => fs.existsSync(path.join(wanted, name)));
+  const advice =
+    isGoProject && fs.existsSync(wanted)
+      ? 'to fuzz a 6.5840 Raft, add --lab with the last part that you have finished, such as --lab C'
+      : 'expected a name from `barksim list`, or a file such as sim/store.sim.ts';
+  return findByName(catalog, layout, wanted, advice);
 }
 
 /**
