@@ -23,6 +23,8 @@ const GO_PANIC = /^(?:panic|fatal error): (.*)[^]*?^goroutine \d+ .*((?:\n.+)+)/
 /** Matches a frame in that trace, unless its package is a part of the standard library that panics for its callers. */
 const GO_FRAME =
   /^(?!panic\(|created by |runtime[./]|internal\/|sync[./]|(?:log|reflect|time)\.|math\/rand)\S.*\n\t(\S+\.go:\d+)/gm;
+/** Matches the Go code that barksim adds to a program, which panics about its callers' mistakes. */
+const OWN_GO_FILE = /\/barksim\/(?:service|hooks)\b/;
 
 export class WasmGuest implements Caller {
   readonly name: string;
@@ -92,7 +94,7 @@ export class WasmGuest implements Caller {
       const reason = explainTrap((error as Error).message, printed);
       this.#printed = printed.replace(
         GO_PANIC,
-        (_all, cause, stack) => `panic: ${cause}\nat ${placesIn(stack).join(', ')}`,
+        (_all, cause, stack) => `panic: ${cause}\nat ${placesIn(stack).join(', ') || 'no line of yours'}`,
       );
       throw new GuestError(`${this.name} ${reason}`, { cause: error });
     } finally {
@@ -134,7 +136,8 @@ export class WasmGuest implements Caller {
 }
 
 function placesIn(stack: string): string[] {
-  return Array.from(stack.matchAll(GO_FRAME), ([, place]) => place!);
+  const places = Array.from(stack.matchAll(GO_FRAME), ([, place]) => place!);
+  return places.filter((place) => !OWN_GO_FILE.test(place));
 }
 
 function explainTrap(message: string, printed: string): string {
@@ -145,6 +148,7 @@ function explainTrap(message: string, printed: string): string {
     const isCallerNear = caller !== undefined && path.posix.dirname(caller) === path.posix.dirname(place);
     return `panics at ${place}${isCallerNear ? `, called from ${path.posix.basename(caller)}` : ''}: ${reason}`;
   }
+  if (reason !== undefined) return `panics: ${reason}`;
   const line = PANIC_LINE.exec(printed)?.[0] ?? printed.trim().split('\n').at(-1);
   return `traps: ${message}${line === '' ? '' : `, after it printed "${line}"`}`;
 }

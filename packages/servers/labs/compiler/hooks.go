@@ -25,6 +25,7 @@ var standIns = map[string][]string{
 const clientEndHooks = `
 func BarksimEnd(peer int) *ClientEnd { return &ClientEnd{endname: peer} }
 
+//line barksim/hooks.go:1
 func (e *ClientEnd) Call(serviceMethod string, args, reply interface{}) bool {
 	return barksimhooks.Call(e.endname.(int), serviceMethod, args, reply)
 }
@@ -52,6 +53,7 @@ type findings struct {
 	// These tell us which year's rules the lab's tester follows.
 	asksToInstall  bool // Until 2022, it calls CondInstallSnapshot.
 	ingestsInOrder bool // Since 2022, it has ingestSnap, and rejects a repeated command in its snapshot tests.
+	keepsArgsType  bool // Until 2025, labrpc passes the caller's type to the handler, so a value can't be a pointer.
 }
 
 const testerRules = `package main
@@ -59,6 +61,8 @@ const testerRules = `package main
 const asksToInstall = %t
 
 const allowsRepeats = %t
+
+const keepsArgsType = %t
 `
 
 // addHooks returns the new contents of the files that need hooks.
@@ -73,6 +77,7 @@ func addHooks(r request) (map[string]string, error) {
 		}
 		e := editor{findings: &found, name: name, file: file, lines: positions.File(file.Package)}
 		e.isTester = name == r.Raft+"/config.go"
+		e.isLabrpc = path.Dir(name) == "labrpc"
 		for node := range ast.Preorder(file) {
 			e.visit(node)
 		}
@@ -84,13 +89,14 @@ func addHooks(r request) (map[string]string, error) {
 		}
 	}
 	if !found.hasCall {
-		return nil, errors.New("cannot find ClientEnd.Call(svcMeth, args, reply): expected the lab's own method in labrpc")
+		return nil, errors.New("cannot find ClientEnd.Call(svcMeth, args, reply): expected the lab's own labrpc")
 	}
 	if !found.hasPersister {
 		return nil, errors.New("cannot find the type Persister: expected the fields mu, raftstate and snapshot")
 	}
 	allowsRepeats := found.asksToInstall && !found.ingestsInOrder
-	overlay["barksim/service/tester.go"] = fmt.Sprintf(testerRules, found.asksToInstall, allowsRepeats)
+	rules := fmt.Sprintf(testerRules, found.asksToInstall, allowsRepeats, found.keepsArgsType)
+	overlay["barksim/service/tester.go"] = rules
 	return overlay, nil
 }
 
@@ -104,6 +110,7 @@ type editor struct {
 	*findings
 	name     string
 	isTester bool
+	isLabrpc bool
 	file     *ast.File
 	lines    *token.File
 	edits    []edit
@@ -121,11 +128,13 @@ func (e *editor) visit(node ast.Node) {
 	case *ast.SelectorExpr:
 		e.asksToInstall = e.asksToInstall || e.isTester && node.Sel.Name == "CondInstallSnapshot"
 		e.ingestsInOrder = e.ingestsInOrder || e.isTester && node.Sel.Name == "ingestSnap"
+		e.keepsArgsType = e.keepsArgsType || e.isLabrpc && node.Sel.Name == "argsType"
 		e.useStandIn(node)
 	case *ast.TypeSpec:
 		if fields, ok := node.Type.(*ast.StructType); ok && node.Name.Name == "Persister" {
 			names := namesIn(fields.Fields)
-			if slices.Contains(names, "mu") && slices.Contains(names, "raftstate") && slices.Contains(names, "snapshot") {
+			has := func(name string) bool { return slices.Contains(names, name) }
+			if has("mu") && has("raftstate") && has("snapshot") {
 				e.hasPersister = true
 				e.appendix += persisterHooks
 			}
@@ -145,7 +154,7 @@ func (e *editor) visitFunction(function *ast.FuncDecl) {
 		e.insert(start, " defer barksimhooks.AfterPersisterCall();")
 	}
 	isCall := receiver == "ClientEnd" && function.Name.Name == "Call" && function.Type.Params.NumFields() == 3
-	if isCall && path.Dir(e.name) == "labrpc" {
+	if isCall && e.isLabrpc {
 		// The method keeps its body under another name, because that uses the file's imports.
 		e.edits = append(e.edits, edit{function.Name.Pos(), function.Name.End(), "callInProcess"})
 		e.appendix += clientEndHooks

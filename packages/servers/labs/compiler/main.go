@@ -85,7 +85,8 @@ func writeOverlay(overlay map[string]string, folder string) (string, error) {
 	for name, text := range overlay {
 		file := filepath.Join(folder, name)
 		replaced[name] = file
-		if err := errors.Join(os.MkdirAll(filepath.Dir(file), 0o700), os.WriteFile(file, []byte(text), 0o600)); err != nil {
+		err := errors.Join(os.MkdirAll(filepath.Dir(file), 0o700), os.WriteFile(file, []byte(text), 0o600))
+		if err != nil {
 			return "", err
 		}
 	}

@@ -11,7 +11,10 @@ import (
 	"bytes"
 	"encoding/gob"
 	"reflect"
+	"strings"
 	"sync"
+
+	"lab/barksim"
 )
 
 // An encoded value is a complete gob stream when its two parts are joined.
@@ -60,11 +63,33 @@ func newEncoder(valueType reflect.Type) *encoder {
 	for valueType.Kind() == reflect.Pointer {
 		valueType = valueType.Elem()
 	}
+	warnOfHiddenFields(valueType, map[reflect.Type]bool{})
 	e := &encoder{}
 	e.Encoder = gob.NewEncoder(&e.output)
 	output := e.encode(reflect.New(valueType).Interface())
 	e.types = output[:lastMessage(output)]
 	return e
+}
+
+// warnOfHiddenFields looks for unexported fields in the student's types, as labgob does.
+func warnOfHiddenFields(valueType reflect.Type, seen map[reflect.Type]bool) {
+	if seen[valueType] {
+		return
+	}
+	seen[valueType] = true
+	switch valueType.Kind() {
+	case reflect.Pointer, reflect.Slice, reflect.Array, reflect.Map:
+		warnOfHiddenFields(valueType.Elem(), seen)
+	case reflect.Struct:
+		for field := range valueType.Fields() {
+			if field.IsExported() {
+				warnOfHiddenFields(field.Type, seen)
+			} else if strings.HasPrefix(field.PkgPath, "lab/") {
+				name := valueType.Name() + "." + field.Name
+				barksim.Warn(name+" is never sent", "RPCs leave out a field whose name starts with a lowercase letter")
+			}
+		}
+	}
 }
 
 func (e *encoder) encode(value any) []byte {

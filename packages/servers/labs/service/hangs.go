@@ -33,14 +33,17 @@ const (
 	maxStorms = 5
 
 	// Computing takes no virtual time, so a lock that is held this long is waiting for something.
-	maxWait   = 100 * time.Millisecond
-	maxPlaces = 6
+	maxWait     = 100 * time.Millisecond
+	maxMakeTime = 4 * time.Second
+	maxPlaces   = 6
 )
 
 var (
 	iterations    int
 	countedSince  time.Time
 	interruptions = map[string]int{}
+	// The loops that we have put to sleep, perhaps while they hold the lock.
+	interruptedLoops int
 )
 
 // countIteration runs at the start of each iteration of the student's loops. WebAssembly has one thread and no
@@ -58,7 +61,9 @@ func countIteration(place string) {
 		barksim.Warn("busy loop at "+place, "the loop keeps running without waiting. Add a sleep or a sync.Cond")
 	}
 	// Several loops that wake up together would look like one that never ends.
+	interruptedLoops++
 	time.Sleep(interruption/2 + rand.N(interruption))
+	interruptedLoops--
 }
 
 var storm struct {
@@ -86,13 +91,13 @@ func dampStorm(method string) {
 }
 
 // newWatchdog returns a function that runs code which takes Raft's lock. While that takes too long, and not because of
-// a save, it exposes where the goroutines are.
+// us, it exposes where the goroutines are.
 func newWatchdog() func(takeLock func()) {
 	barksim.Expose("blockedAt", nil)
 	isLate := false
 	var timer *time.Timer
 	timer = time.AfterFunc(maxWait, func() {
-		if savesInProgress > 0 {
+		if savesInProgress+interruptedLoops > 0 {
 			timer.Reset(maxWait)
 			return
 		}
@@ -112,6 +117,21 @@ func newWatchdog() func(takeLock func()) {
 	}
 }
 
+// watchMake returns a function to call when Make has returned, and panics if that takes too long.
+func watchMake() func() {
+	hasReturned := false
+	go func() {
+		// Count short sleeps, because a paused server would overrun a long one.
+		for range maxMakeTime / maxWait {
+			if time.Sleep(maxWait); hasReturned {
+				return
+			}
+		}
+		panic("Make doesn't return. Goroutines are blocked at " + strings.Join(listWaits(), ", "))
+	}()
+	return func() { hasReturned = true }
+}
+
 // listWaits describes where the student's goroutines wait, as in "raft.go:80 (chan send)". Those that wait
 // for a mutex come last, because one of the others holds it.
 func listWaits() []string {
@@ -128,6 +148,8 @@ func listWaits() []string {
 			}
 		}
 	}
-	slices.SortStableFunc(places, func(a, b string) int { return strings.Count(a, "Mutex") - strings.Count(b, "Mutex") })
+	slices.SortStableFunc(places, func(a, b string) int {
+		return strings.Count(a, "Mutex") - strings.Count(b, "Mutex")
+	})
 	return places[:min(len(places), maxPlaces)]
 }

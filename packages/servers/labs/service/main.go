@@ -71,7 +71,9 @@ func serve[Persister, ApplyMsg any, Raft server](
 	}
 	network := connect(node.Peers)
 	applyCh := make(chan ApplyMsg)
+	onReturn := watchMake()
 	rf := makeRaft(network.ends, me, persister, applyCh)
+	onReturn()
 	network.serve(rf)
 	client := client{rf: rf, name: node.Name, promised: machine.promised}
 	observe(rf, client.onElected)
@@ -98,6 +100,9 @@ func observe(rf server, onElected func()) {
 	// Reflection accepts any return type.
 	viewer := reflect.ValueOf(rf).MethodByName("BarksimView")
 	hasView := viewer.IsValid()
+	if hasView && (viewer.Type().NumIn() != 0 || viewer.Type().NumOut() != 1) {
+		panic("BarksimView has the wrong signature: expected BarksimView() interface{}")
+	}
 	watch := newWatchdog()
 	var last []byte
 	barksim.Observe(func() {

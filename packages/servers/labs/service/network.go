@@ -66,7 +66,7 @@ func (n *network) serve(service any) {
 
 // call returns false if no reply arrives in time. As in the lab, the handler can't start after that.
 func (n *network) call(peer int, serviceMethod string, args, reply any) bool {
-	method := serviceMethod[strings.LastIndex(serviceMethod, ".")+1:]
+	method := n.checkCall(serviceMethod, args)
 	// The caller may share the arguments with other goroutines, so copy them before waiting.
 	request := marshal(args)
 	dampStorm(method)
@@ -93,6 +93,23 @@ func (n *network) call(peer int, serviceMethod string, args, reply any) bool {
 	case <-timeout.C:
 		return false
 	}
+}
+
+// checkCall returns the method's name. It panics at the mistakes that are fatal in the lab too.
+func (n *network) checkCall(serviceMethod string, args any) string {
+	service, method, _ := strings.Cut(serviceMethod, ".")
+	n.lock.Lock()
+	defer n.lock.Unlock()
+	if !n.service.IsValid() {
+		return method
+	}
+	if expected := reflect.Indirect(n.service).Type().Name(); service != expected {
+		panic(fmt.Sprintf("unknown RPC %q: expected a name that starts with %q", serviceMethod, expected+"."))
+	}
+	if expected := n.findHandler(method).Type().In(1); keepsArgsType && reflect.TypeOf(args) != expected {
+		panic(fmt.Sprintf("%s is called with a %T: expected a %v", serviceMethod, args, expected))
+	}
+	return method
 }
 
 func (n *network) receive(message barksim.Message) {
@@ -138,7 +155,7 @@ func (n *network) findHandler(name string) reflect.Value {
 	if _, isKnown := n.handlers[name]; !isKnown {
 		method, exists := n.service.Type().MethodByName(name)
 		if !exists || method.Type.NumIn() != 3 || method.Type.In(2).Kind() != reflect.Pointer {
-			panic(fmt.Sprintf("Raft has no RPC handler %q: expected an exported method that takes args and *reply", name))
+			panic(fmt.Sprintf("Raft has no RPC handler %q: expected an exported method (args, *reply)", name))
 		}
 		n.handlers[name] = method.Func
 	}

@@ -69,12 +69,13 @@ func (m *stateMachine) execute(rf server, index int, command any) {
 	last := len(m.commands)
 	promised, isOwn := m.promised[fmt.Sprint(command)]
 	if index < 1 && isOwn {
-		report(mistakes{Order: fmt.Sprintf("applyCh delivers %q at index %d, but the lab counts from 1", command, index)})
+		text := "applyCh delivers %q at index %d, but the lab counts from 1"
+		report(mistakes{Order: fmt.Sprintf(text, command, index)})
 	}
 	if index == last+1 {
 		if isOwn && promised != index {
-			text := fmt.Sprintf("applyCh delivers %q at index %d, but Start returned index %d", command, index, promised)
-			report(mistakes{Order: text})
+			text := "applyCh delivers %q at index %d, but Start returned index %d"
+			report(mistakes{Order: fmt.Sprintf(text, command, index, promised)})
 		}
 		m.commands = append(m.commands, command)
 		m.show(last)
@@ -105,7 +106,8 @@ func (m *stateMachine) install(rf server, term, index int, snapshot []byte) {
 	}
 	if last := len(m.commands); index < last {
 		// The lab's text forbids this, but its tests allow it.
-		barksim.Warn("a snapshot undoes commands", fmt.Sprintf("applyCh delivers snapshot %d after index %d", index, last))
+		text := fmt.Sprintf("applyCh delivers snapshot %d after index %d", index, last)
+		barksim.Warn("a snapshot undoes commands", text)
 	}
 	if m.restore(snapshot) && len(m.commands) != index {
 		text := "applyCh delivers the snapshot for index %d with SnapshotIndex %d"

@@ -42,6 +42,7 @@ export const sameCommands: Check = observer(
           return report.violation(AGREEMENT, expected, seen, nodes, { evidence: earlier.eventIndex });
         }
       },
+      countChecks: () => ({ [AGREEMENT]: first.length }),
       save: () => first,
       load: (saved) => void (first = saved),
     };

@@ -55,7 +55,10 @@ describe('a tiny program', () => {
     ['A', 'all-lead', 'raft/election-safety', /n1.* n2|n2.* n1/],
     ['A', 'panics', 'node/no-exception', `panics at 6.5840/${lineOf('_ = peers')}: runtime error: index out of range`],
     ['A', 'deadlocks', 'the servers agree on a leader after the faults', `${lineOf('<-make').slice(5)} (chan receive)`],
-    ['A', 'misspells', 'node/no-exception', 'Raft has no RPC handler "Eco"'],
+    ['A', 'misspells', 'node/no-exception', `${lineOf('"Raft.Eco"')}: Raft has no RPC handler "Eco"`],
+    ['A', 'misspells-service', 'node/no-exception', 'unknown RPC "raft.Echo"'],
+    ['A', 'passes-pointer', 'node/no-exception', 'is called with a *raft.Fields: expected a raft.Fields'],
+    ['A', 'blocks', 'node/no-exception', /panics: Make doesn't return.* raft.go:\d+ \(chan send\)/],
     ['B', 'applies-alone', 'servers apply the same commands', /applies "n\d.*" at index 1, but n\d applied/],
     ['B', 'skips-index', 'applyCh delivers commands in order', 'delivers <nil> at index 2 after index 0'],
     ['B', 'miscounts', 'applyCh delivers commands in order', 'at index 1, but Start returned index 2'],
@@ -77,6 +80,7 @@ describe('a tiny program', () => {
     ['spins', `busy loop at ${lineOf('for rf.index')}`],
     ['jumps', `busy loop at ${lineOf('goto again')}`],
     ['storms', 'RPC storm'],
+    ['calls', 'Fields.hidden is never sent'],
     ['calls-with-lock', "Raft's lock is held while waiting"],
   ] as const)('only gets a warning if it %s', async ([mistake, warning]) => {
     const { verdict, remarks } = await runTiny('A', mistake);

@@ -34,6 +34,9 @@ var mistake = os.Getenv("MISTAKE")
 
 func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg) *Raft {
 	rf := &Raft{me: me, applyCh: applyCh}
+	if mistake == "blocks" {
+		applyCh <- ApplyMsg{}
+	}
 	// A node that restarts is healthy.
 	if mistake == "deadlocks" && len(persister.ReadRaftState()) > 0 {
 		return rf
@@ -58,6 +61,10 @@ func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan 
 			}
 		case "misspells":
 			peers[me].Call("Raft.Eco", Fields{}, &Fields{})
+		case "misspells-service":
+			peers[me].Call("raft.Echo", Fields{}, &Fields{})
+		case "passes-pointer":
+			peers[me].Call("Raft.Echo", &Fields{}, &Fields{})
 		case "calls-embedded":
 			var reply Fields
 			peers[me].Call("Raft.Count", Fields{}, &reply)
