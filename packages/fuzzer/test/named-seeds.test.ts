@@ -1,6 +1,7 @@
 import { runSeed, type Scenario } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
-import { runCampaign } from '../src/campaign/run-campaign.ts';
+import type { Checkpoint } from '../src/campaign/campaign-result.ts';
+import { runCampaign, type CampaignProgress } from '../src/campaign/run-campaign.ts';
 import { RunSum } from '../src/seeds/run-totals.ts';
 import { runBatch } from '../src/seeds/run-batch.ts';
 import { bySeed, firstSeeds, seedsOfShard } from '../src/seeds/seed-sequence.ts';
@@ -44,6 +45,25 @@ it('named seeds affect the fingerprint, but not the seed count, coverage or chec
   const result = await runCampaign({ scenario, seeds });
   expect(result.tested.checks).toEqual(tested.checks);
   expect(result).toMatchObject({ fingerprint: sum.totals().fingerprint, seedsRun: 1, faults, coverage });
+});
+
+it('a campaign that resumes after every batch runs each named seed once', async () => {
+  const seeds = firstSeeds(2);
+  let earlier: Checkpoint | undefined;
+  const save = (checkpoint: Checkpoint) => (earlier = checkpoint);
+  const ends = [];
+  while (earlier?.result.endedBy !== 'seeds') {
+    const stop = new AbortController();
+    const onProgress = ({ stageMillis }: CampaignProgress) => stageMillis > 0 && stop.abort();
+    const result = await runCampaign({ scenario, seeds, signal: stop.signal, onProgress }, undefined, {
+      earlier,
+      save,
+    });
+    ends.push(result.endedBy);
+  }
+  expect(ends).toContain('interrupted');
+  const { fingerprint, tested } = await runCampaign({ scenario, seeds });
+  expect(earlier.result).toMatchObject({ fingerprint, tested });
 });
 
 it('a named seed is verified like any other', () => {

@@ -1,19 +1,21 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { performance } from 'node:perf_hooks';
 import { toPlainJson } from '@barksim/sim-core';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { SLOW } from '../../../testing/test-kit.ts';
-import { keyOfFailure } from '../src/campaign/campaign-result.ts';
+import { keyOfFailure, verdictOf, type Checkpoint } from '../src/campaign/campaign-result.ts';
 import { mergeShards } from '../src/campaign/merge-shards.ts';
 import { runCampaign } from '../src/campaign/run-campaign.ts';
-import { identifyCampaign, readShardFiles, writeShardFile } from '../src/campaign/shard-file.ts';
+import { findFurthestAttempt, identifyCampaign, newShardFile, writeShardFile } from '../src/campaign/shard-file.ts';
 import { writeFailureFile } from '../src/failure/failure-file.ts';
 import type { SeedOptions } from '../src/seed-options.ts';
 import { firstSeeds, seedsAt, seedsOfShard, type SeedSequence } from '../src/seeds/seed-sequence.ts';
 import { tokenRing } from './support/token-ring.mjs';
 
 const PLANTED: SeedOptions = { bug: 'D1' };
+const SMALLER: typeof tokenRing = { ...tokenRing, draw: () => ({ settings: { size: 3 }, faults: [] }) };
 
 let directory: string;
 
@@ -21,7 +23,10 @@ beforeEach(() => {
   directory = fs.mkdtempSync(path.join(os.tmpdir(), 'shards '));
 });
 
-afterEach(() => fs.rmSync(directory, { recursive: true, force: true }));
+afterEach(() => {
+  vi.restoreAllMocks();
+  fs.rmSync(directory, { recursive: true, force: true });
+});
 
 interface Part {
   readonly number: number;
@@ -30,21 +35,44 @@ interface Part {
   readonly options?: SeedOptions;
   readonly scenario?: typeof tokenRing;
   readonly into?: string;
+  readonly code?: string;
+  /** Interrupts the shard once this many seeds have run. */
+  readonly stopsAfter?: number;
 }
 
-/** Runs one shard and writes its result and failures. Returns the shard file's name. */
+/** Runs or resumes one shard, and writes its progress and failures. Returns the shard file's path. */
 async function runShard({ number, count, ...rest }: Part): Promise<string> {
-  const { seeds = firstSeeds(20), options = PLANTED, scenario = tokenRing, into = '.' } = rest;
+  const { seeds = firstSeeds(20), options = PLANTED, scenario = tokenRing, into = '.', code = 'a' } = rest;
   const out = path.join(directory, into);
   const shard = { number, count };
-  const result = await runCampaign({ scenario, seeds: seedsOfShard(seeds, shard), run: options });
-  const files = new Map(result.failures.map((each) => [keyOfFailure(each), writeFailureFile(out, each.failure!)]));
   const campaign = identifyCampaign(scenario, seeds, options);
-  return path.basename(writeShardFile(out, { shard, campaign, workers: 1, result, files }));
+  const identity = { shard, campaign, commit: null, code: code.repeat(16), settings: {} };
+  const earlier = findFurthestAttempt(out, identity);
+  const files = new Map(earlier?.files);
+  const file = newShardFile(out, identity);
+  const save = (checkpoint: Checkpoint): void =>
+    writeShardFile(file, { ...identity, ...checkpoint, startedAt: '2027-01-01T00:00:00.000Z', workers: 1, files });
+  const stop = new AbortController();
+  await runCampaign(
+    {
+      scenario,
+      seeds: seedsOfShard(seeds, shard),
+      run: options,
+      isShard: true,
+      signal: stop.signal,
+      onProgress: ({ seedsRun }) => seedsRun >= (rest.stopsAfter ?? Infinity) && stop.abort(),
+      onFailure: (found) => files.set(keyOfFailure(found), writeFailureFile(out, found.failure!)),
+    },
+    undefined,
+    { earlier, save },
+  );
+  return file;
 }
 
 const merge = (...folders: string[]): ReturnType<typeof mergeShards> =>
-  mergeShards(new Map(folders.flatMap((folder) => [...readShardFiles(path.join(directory, folder))])));
+  mergeShards(folders.map((folder) => path.join(directory, folder)));
+
+const totalsOf = (...folders: string[]) => ({ ...merge(...folders).result, wallMillis: 0 });
 
 it("the shards together cover exactly the campaign's seeds", () => {
   const seeds = { first: 2n ** 64n, count: 11 };
@@ -87,40 +115,105 @@ describe('merged shards', () => {
   });
 });
 
+describe('a shard', () => {
+  it('resumes with the result of an undisturbed one', async () => {
+    await runShard({ number: 1, count: 1, into: 'whole' });
+    for (const stopsAfter of [1, 2, Infinity, Infinity])
+      await runShard({ number: 1, count: 1, into: 'cut', stopsAfter });
+    expect(totalsOf('cut')).toEqual(totalsOf('whole'));
+  });
+
+  it('saves at the start, at a new finding and at the end', async () => {
+    vi.spyOn(performance, 'now').mockReturnValue(0);
+    const saved: [string, boolean][] = [];
+    const save = ({ result }: Checkpoint) => saved.push([result.endedBy, result.failures.length > 0]);
+    await runCampaign({ scenario: tokenRing, seeds: firstSeeds(20), run: PLANTED }, undefined, {
+      earlier: undefined,
+      save,
+    });
+    expect(saved).toEqual([
+      ['interrupted', false],
+      ['interrupted', true],
+      ['seeds', true],
+    ]);
+  });
+
+  it('saves every half minute, and keeps the time that it has used', async () => {
+    let now = 0;
+    vi.spyOn(performance, 'now').mockImplementation(() => now);
+    const saved: Checkpoint[] = [];
+    const options = { scenario: tokenRing, seeds: firstSeeds(undefined), timeBudgetMillis: 40_000 };
+    const onProgress = () => (now += 20_000);
+    await runCampaign({ ...options, onProgress }, undefined, { earlier: undefined, save: (each) => saved.push(each) });
+    expect(saved.map(({ result }) => result.wallMillis)).toEqual([0, 40_000, 40_000]);
+    const resumed = await runCampaign(options, undefined, { earlier: saved[1], save() {} });
+    expect(resumed).toMatchObject({ endedBy: 'time', seedsRun: saved[1]!.result.seedsRun });
+  });
+
+  it('starts over if the code has changed', async () => {
+    await runShard({ number: 1, count: 1 });
+    await runShard({ number: 1, count: 1, code: 'b', stopsAfter: 1 });
+    expect(merge('.').result).toMatchObject({ seedsRun: 21, missing: [expect.stringContaining('code bbbbbbbbbb')] });
+  });
+
+  it('refuses to resume if its first seed runs differently', async () => {
+    await runShard({ number: 1, count: 1, stopsAfter: 1 });
+    await expect(runShard({ number: 1, count: 1, scenario: SMALLER })).rejects.toThrow('now gives a different run');
+  });
+
+  it('counts once, even if two copies have run', async () => {
+    await runShard({ number: 1, count: 1, into: 'one' });
+    await runShard({ number: 1, count: 1, into: 'two', stopsAfter: 2 });
+    expect(totalsOf('one', 'two')).toEqual(totalsOf('one'));
+  });
+});
+
+describe('a merge does not pass if', () => {
+  it('shards are missing or unfinished', async () => {
+    await runShard({ number: 2, count: 3, options: {}, stopsAfter: 1 });
+    const { result } = merge('.');
+    expect(result.missing).toEqual(['missing shards 1/3, 3/3', 'shard 2/3 is unfinished after 1 seed']);
+    expect(verdictOf(result)).toBe('incomplete');
+  });
+
+  it('a directory is missing, or a file is invalid', async () => {
+    await runShard({ number: 1, count: 2 });
+    const file = await runShard({ number: 2, count: 2 });
+    const content = JSON.parse(fs.readFileSync(file, 'utf8'));
+    fs.writeFileSync(file, JSON.stringify({ ...content, result: { ...content.result, coverage: { elections: -1 } } }));
+    expect(merge('.', 'absent').result.missing).toEqual([
+      expect.stringMatching(/^cannot read .*absent: no such file or directory; expected the --out directory/),
+      expect.stringContaining('is invalid: result.coverage.elections is -1; expected an integer >= 0'),
+      'missing shards 2/2',
+    ]);
+  });
+
+  it('there is a failure file that no shard lists', async () => {
+    await runShard({ number: 1, count: 1, options: {} });
+    const { failures } = await runCampaign({ scenario: tokenRing, seeds: firstSeeds(20), run: PLANTED, bail: true });
+    const file = writeFailureFile(directory, failures[0]!.failure!);
+    const { result, files } = merge('.');
+    expect([verdictOf(result), result.failures[0]!.seed, ...files.values()]).toEqual([
+      'violation',
+      failures[0]!.seed,
+      file,
+    ]);
+  });
+});
+
 describe('shards are not merged if', () => {
-  it('one is missing', async () => {
-    await runShard({ number: 2, count: 3 });
-    expect(() => merge('.')).toThrow('missing shards 1/3, 3/3: add their directories');
-  });
-
-  it('one appears twice', async () => {
-    await runShard({ number: 1, count: 2, into: 'old' });
-    await runShard({ number: 1, count: 2, into: 'new' });
-    expect(() => merge('old', 'new')).toThrow(/old.*\.shard and .*new.*\.shard are both shard 1/);
-  });
-
   it.each<[string, Partial<Part>, RegExp]>([
-    ['seeds', { seeds: firstSeeds(30) }, /their seeds are "0\.\.19" and "0\.\.29"/],
+    ['seeds that overlap', { seeds: firstSeeds(30) }, /their seeds are 0\.\.19 and 0\.\.29/],
     ['options', { options: { bug: 'D1', untilMicros: 400_000 } }, /their options are \{"bug":"D1"\} and/],
-    ['shard counts', { count: 3 }, /their shard counts are 2 and 3/],
-    ['code', { scenario: { ...tokenRing, draw: () => ({ settings: { size: 3 }, faults: [] }) } }, /their code differs/],
+    ['shard counts', { count: 3 }, /the same total in --shard/],
+    ['runs', { scenario: SMALLER }, /their code differs/],
   ])('they have different %s', async (_what, other, message) => {
     await runShard({ number: 1, count: 2, into: 'one' });
     await runShard({ number: 2, count: 2, into: 'two', ...other });
     expect(() => merge('one', 'two')).toThrow(message);
   });
 
-  it('a file is invalid', async () => {
-    const file = path.join(directory, await runShard({ number: 1, count: 1 }));
-    const content = JSON.parse(fs.readFileSync(file, 'utf8'));
-    fs.writeFileSync(file, JSON.stringify({ ...content, result: { ...content.result, coverage: { elections: -1 } } }));
-    expect(() => merge('.')).toThrow('is invalid: result.coverage.elections is -1; expected an integer >= 0');
-  });
-
-  it('the directory is missing or empty', () => {
-    expect(() => merge('absent')).toThrow(
-      /^cannot read .*absent: no such file or directory; expected the --out directory/,
-    );
+  it('there are none', () => {
     expect(() => merge('.')).toThrow(/^no shards in .*; expected the --out directory of `barksim fuzz --shard`$/);
   });
 });

@@ -1,19 +1,22 @@
-/** `barksim merge <directories..>`: combines the results of a sharded campaign into one report. */
+/** `barksim merge <directories..>`: combines the results of sharded campaigns into one report. */
 import fs from 'node:fs';
 import {
   keyOfFailure,
   mergeShards,
   readFailureFile,
-  readShardFiles,
   shrunkFileOf,
+  verdictOf,
   withCampaignGaps,
+  type CampaignResult,
+  type MergedCampaign,
 } from '@barksim/fuzzer';
 import { UsageError } from '@barksim/project';
+import type { Scenario } from '@barksim/sim-core';
 import { CampaignReports, REPORT_OPTIONS } from '../cli/campaign-reports/campaign-reports.ts';
 import { defineCommand } from '../cli/command.ts';
 import { SCENARIO_OPTIONS, withScenarioOptions } from '../cli/named-scenario.ts';
+import { historyOf } from '../output/campaign-history.ts';
 import { findScenarioOfFile } from '../project/catalog.ts';
-import { currentCommit } from '../project/commit.ts';
 
 export const mergeCommand = defineCommand({
   positionals: {
@@ -22,29 +25,41 @@ export const mergeCommand = defineCommand({
   options: { ...REPORT_OPTIONS, ...SCENARIO_OPTIONS },
   examples: [
     ['$0 merge shards/*', 'Combine all shards into one report'],
+    ['$0 merge nights/*/*', 'Add up several campaigns, and show when each finding was seen'],
     ['$0 merge shards/* --reporter github', 'Report the result in a GitHub Actions job'],
   ],
   async execute(context, args) {
     const { terminal, ...catalog } = await withScenarioOptions(context, args);
     const reports = new CampaignReports(terminal, args);
-    const shards = new Map(args.directories.flatMap((directory) => [...readShardFiles(directory)]));
-    const { campaign, ...merged } = mergeShards(shards);
-    const candidates = Array.from(merged.files, ([key, file]) => [key, shrunkFileOf(file)] as const);
+    const { campaigns, result, files } = mergeShards(args.directories);
+    const latest = campaigns.at(-1)!;
+    const candidates = Array.from(files, ([key, file]) => [key, shrunkFileOf(file)] as const);
     const smallFiles = new Map(candidates.filter(([, file]) => fs.existsSync(file)));
-    const failures = merged.result.failures.map((each) => {
+    const failures = result.failures.map((each) => {
       const file = smallFiles.get(keyOfFailure(each));
       return file === undefined ? each : { ...each, failure: readFailureFile(file) };
     });
-    const { scenario } = await findScenarioOfFile(catalog, campaign.scenario).catch((error: unknown) => {
+    const { scenario } = await findScenarioOfFile(catalog, latest.identity.scenario).catch((error: unknown) => {
       throw error instanceof UsageError ? new UsageError(`cannot merge the campaign: ${error.message}`) : error;
     });
     return reports.report(scenario, {
-      ...merged,
-      result: withCampaignGaps(scenario, { ...merged.result, failures }),
+      result: withLatestGaps(scenario, { ...result, failures }, campaigns),
+      files,
       smallFiles,
       saved: [],
-      commit: failures.find(({ failure }) => failure?.commit)?.failure?.commit ?? currentCommit(),
-      options: campaign.options,
+      commit: latest.commit ?? undefined,
+      options: latest.identity.options,
+      workers: latest.workers,
+      history: campaigns.length > 1 ? historyOf(campaigns) : undefined,
     });
   },
 });
+
+/** Adds what the latest code left untested. Earlier commits can't make up for that. */
+function withLatestGaps(scenario: Scenario, sum: CampaignResult, campaigns: readonly MergedCampaign[]): CampaignResult {
+  if (!['pass', 'inconclusive'].includes(verdictOf(sum))) return sum;
+  const latest = campaigns.filter(({ version }) => version === campaigns.at(-1)!.version);
+  const checked = latest.map(({ result }) => withCampaignGaps(scenario, result));
+  const { gaps, untried } = checked.findLast((result) => result.gaps.length > 0) ?? checked.at(-1)!;
+  return { ...sum, gaps, ...(untried !== undefined && { untried }) };
+}

@@ -1,6 +1,7 @@
 /** The data in a campaign report, and the interface that reporters implement. */
 import { keyOfFailure, type CampaignFailure, type CampaignResult, type SeedOptions } from '@barksim/fuzzer';
 import { NO_FAULTS, rankOf, type Commit, type DisabledRule, type Failure, type PlantedBug } from '@barksim/sim-core';
+import type { CampaignHistory } from './campaign-history.ts';
 import type { CodeCoverageReport } from './code-coverage.ts';
 import { failingSeedLine, replayLine, runLine } from './command-lines.ts';
 import type { Terminal } from './terminal.ts';
@@ -50,6 +51,8 @@ export interface CampaignReport {
   readonly hasPages?: boolean;
   /** The commit that the campaign ran on. */
   readonly commit: Commit | undefined;
+  /** Only set if `merge` added up several campaigns. `commit` is then the latest one's. */
+  readonly history?: CampaignHistory | undefined;
   readonly options: SeedOptions;
   readonly bug: PlantedBug | undefined;
   readonly workers: number;

@@ -30,6 +30,13 @@ function readCommit(): Commit | undefined {
   return hash === undefined ? undefined : { hash, isDirty: UNCOMMITTED.test(stdout) };
 }
 
+/** Returns the uncommitted changes to tracked files as a patch, or an empty string outside a repository. */
+export function uncommittedChanges(): string {
+  if (currentCommit()?.isDirty !== true) return '';
+  const diff = ['--no-optional-locks', 'diff-index', '--patch', '--full-index', 'HEAD', ...WITHOUT_FAILURE_FILES];
+  return spawnSync('git', diff, { encoding: 'utf8', maxBuffer: Infinity }).stdout;
+}
+
 /**
  * Converts a path relative to the working directory to one relative to the repository root. Returns undefined for a
  * file that is outside the repository or in an installed package.

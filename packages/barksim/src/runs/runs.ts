@@ -5,7 +5,7 @@
 import { formatTraceLines, PLAIN, withStory } from '@barksim/debugger';
 import * as fuzzer from '@barksim/fuzzer';
 import * as core from '@barksim/sim-core';
-import type { CampaignOptions, CampaignResult, Replay, ShrinkOptions } from '@barksim/fuzzer';
+import type { CampaignOptions, CampaignResult, CheckpointStore, Replay, ShrinkOptions } from '@barksim/fuzzer';
 import type { Failure, RunOptions, RunReport, Scenario, TraceLine } from '@barksim/sim-core';
 import { failuresByTitle } from '../output/campaign-report.ts';
 
@@ -69,8 +69,8 @@ export async function runCampaign(options: CampaignOptions): Promise<CampaignRes
 }
 
 /** Like `runCampaign`, but doesn't explain the failures, because explaining is much faster after shrinking. */
-export function runCampaignWithoutStories(options: CampaignOptions): Promise<CampaignResult> {
-  return fuzzer.runCampaign(options, describeTrace);
+export function runCampaignWithoutStories(options: CampaignOptions, store?: CheckpointStore): Promise<CampaignResult> {
+  return fuzzer.runCampaign(options, describeTrace, store);
 }
 
 /** Adds the events that explain a failure (its `story`). Does nothing if `signal` is aborted. */

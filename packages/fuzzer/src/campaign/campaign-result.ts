@@ -39,7 +39,19 @@ export interface CampaignResult extends RunTotals {
   readonly gaps: readonly Gap[];
   /** The common faults that no seed tried, and why, in plain words. Only set if all seeds ran without a failure. */
   readonly untried?: string;
+  /** The shards that are missing, unfinished or unreadable, in plain words. Only set by `barksim merge`. */
+  readonly missing?: readonly string[];
   readonly wallMillis: number;
+}
+
+/** The state from which a campaign can resume. Its numbered seeds are the first `result.seedsRun` of the sequence. */
+export interface Checkpoint {
+  /** The result so far. Until the campaign ends, `endedBy` is `interrupted`. */
+  readonly result: CampaignResult;
+  /** The named seeds that have run. */
+  readonly namedSeeds: readonly string[];
+  /** Fingerprints by seed, which `verify` compares with a child process at the end. */
+  readonly verified: Readonly<Record<string, string>>;
 }
 
 /**
@@ -73,6 +85,7 @@ export function verdictOf(result: CampaignResult): CampaignVerdict {
   if (result.broken !== undefined && result.broken.isTimedOut !== true) return 'broken';
   if (result.failures.length > 0) return 'violation';
   if (result.broken !== undefined) return 'timeout';
+  if (result.missing !== undefined) return 'incomplete';
   if (result.gaps.length > 0)
     return result.gaps.every(({ pending }) => pending !== undefined) ? 'incomplete' : 'untested';
   return result.undecided.length > 0 ? 'inconclusive' : 'pass';
@@ -100,8 +113,15 @@ export class CampaignTotals extends RunSum {
   override add(part: RunTotals & Pick<CampaignResult, 'undecided' | 'gaps'> & Pick<BatchResult, 'broken'>): void {
     super.add(part);
     this.undecided.push(...part.undecided);
-    this.gaps.push(...part.gaps);
+    this.addGaps(part.gaps);
     this.broken ??= part.broken;
+  }
+
+  /** Adds only the new gaps, because every shard and every attempt repeats the fault-free run. */
+  addGaps(gaps: readonly Gap[]): void {
+    const keyOf = ({ rule, subject, text }: Gap): string => JSON.stringify([rule, subject, text]);
+    const known = new Set(this.gaps.map(keyOf));
+    this.gaps.push(...gaps.filter((gap) => !known.has(keyOf(gap))));
   }
 
   result(scenario: string, endedBy: CampaignEnd, wallMillis: number): CampaignResult {

@@ -8,7 +8,7 @@
  * of the fault-free run, which only matter if nothing has failed.
  *
  * Batches are accumulated in seed order, so the result doesn't depend on the number or speed of the workers. A time
- * budget or an interruption only affects which seeds run.
+ * budget or an interruption only affects which seeds run. The same order lets a campaign resume from a checkpoint.
  */
 import { performance } from 'node:perf_hooks';
 import {
@@ -42,9 +42,16 @@ import { StartError } from '../seeds/start-watch.ts';
 import { runSeedWithin, type DescribeTrace } from '../seeds/stoppable.ts';
 import { Verifier, type VerifyOptions } from '../verify/verifier.ts';
 import { BatchSize } from './batch-size.ts';
-import { CampaignTotals, type CampaignEnd, type CampaignFailure, type CampaignResult } from './campaign-result.ts';
+import {
+  CampaignTotals,
+  type CampaignEnd,
+  type CampaignFailure,
+  type CampaignResult,
+  type Checkpoint,
+} from './campaign-result.ts';
 
 const DEFAULT_EXAMINED_PER_TITLE = 200;
+const CHECKPOINT_EVERY_MILLIS = 30_000;
 
 export interface CampaignOptions {
   readonly scenario: Scenario;
@@ -98,6 +105,14 @@ export interface CampaignOptions {
   readonly onProgress?: (progress: CampaignProgress) => void;
 }
 
+/** Keeps a campaign's progress across processes. */
+export interface CheckpointStore {
+  /** Where to resume. It must come from the same code and options, though the time budget can differ in length. */
+  readonly earlier: Checkpoint | undefined;
+  /** Called at the start, at each new finding, every half minute and at the end. */
+  save(checkpoint: Checkpoint): void;
+}
+
 export interface CampaignProgress {
   /** Whether the campaign is listing its named seeds (fixed test cases), running them, or running numbered seeds. */
   readonly stage: 'listing' | 'named' | 'numbered';
@@ -117,9 +132,15 @@ export interface CampaignProgress {
  * run or a worker fails. The `story` field of the returned failures isn't set. If a run hangs, `describeTrace` is used
  * to format the end of its trace.
  */
-export async function runCampaign(options: CampaignOptions, describeTrace?: DescribeTrace): Promise<CampaignResult> {
+export async function runCampaign(
+  options: CampaignOptions,
+  describeTrace?: DescribeTrace,
+  store?: CheckpointStore,
+): Promise<CampaignResult> {
   checkSeeds(options.seeds);
-  const result = await new Campaign(options, describeTrace).run();
+  const earlier = store?.earlier?.result;
+  const hasEnded = earlier !== undefined && earlier.endedBy !== 'interrupted' && earlier.endedBy !== 'time';
+  const result = hasEnded ? earlier : await new Campaign(options, describeTrace, store).run();
   if (options.returnsBroken !== true) rejectBrokenSeed(options.scenario, result.broken);
   return options.isShard === true ? result : withCampaignGaps(options.scenario, result);
 }
@@ -134,8 +155,13 @@ class Campaign {
   readonly #totals = new CampaignTotals();
   readonly #batchSize = new BatchSize();
   readonly #startedAt = performance.now();
+  readonly #store: CheckpointStore | undefined;
+  /** The named seeds whose results are in the totals. */
+  readonly #namedSeeds = new Set<string>();
+  /** When the last checkpoint was saved, and the number of findings in it. */
+  #saved = { wallMillis: 0, findings: 0 };
   /** Finished batches that are waiting for an earlier batch, keyed by position. */
-  readonly #waiting = new Map<number, BatchResult>();
+  readonly #waiting = new Map<number, BatchResult & { readonly named: readonly string[] | undefined }>();
   readonly #isCanceled = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
   readonly #examined = new Map<string, number>();
   /** The campaign's first run, kept until a batch has repeated it for comparison. */
@@ -154,8 +180,10 @@ class Campaign {
   /** Set when the campaign ends, to ignore batches that `options.runner` still delivers after an interruption. */
   #isOver = false;
 
-  constructor(options: CampaignOptions, describeTrace: DescribeTrace | undefined) {
+  constructor(options: CampaignOptions, describeTrace: DescribeTrace | undefined, store: CheckpointStore | undefined) {
     this.#options = options;
+    this.#store = store;
+    if (store?.earlier !== undefined) this.#resume(store.earlier);
     const { scenario, runner, workers, seedLimitMillis } = options;
     const run = seedLimitMillis === undefined ? undefined : runSeedWithin(seedLimitMillis, describeTrace);
     this.#ownPool = runner === undefined ? workers && new PoolRunner(workers, !hasCostlyRuns(scenario)) : undefined;
@@ -163,8 +191,22 @@ class Campaign {
     this.#verifier = options.verify && new Verifier(scenario, options.seeds, options.run ?? {}, options.verify);
   }
 
+  #resume({ result, namedSeeds, verified }: Checkpoint): void {
+    this.#totals.add(result);
+    this.#totals.nondeterministic.push(...result.nondeterministic);
+    for (const failure of result.failures) {
+      this.#totals.failures.push(failure);
+      this.#countFailure(failure);
+    }
+    for (const seed of namedSeeds) this.#namedSeeds.add(seed);
+    for (const [seed, fingerprint] of Object.entries(verified)) this.#verified.set(seed, fingerprint);
+    this.#nextSeed = result.seedsRun;
+    this.#nextNamed = namedSeeds.length;
+  }
+
   async run(): Promise<CampaignResult> {
     try {
+      this.#save('interrupted');
       const firstRun = this.#runFirstBatch();
       const runLane = (lane: number): Promise<void> => firstRun.then(() => this.#lane(lane));
       const haveFinished = await runLanes(this.#runner, runLane, this.#options.signal);
@@ -179,7 +221,33 @@ class Campaign {
     await this.#compareInChildProcess();
     const { failures, undecided, nondeterministic } = this.#totals;
     for (const seeds of [failures, undecided, nondeterministic]) seeds.sort(bySeed);
-    return this.#totals.result(this.#options.scenario.name, this.#endedBy ?? 'seeds', this.#wallMillis());
+    const endedBy = this.#endedBy ?? 'seeds';
+    // A signal can also kill a seed's servers, so the next attempt should try that seed again.
+    if (this.#totals.broken === undefined || this.#options.signal?.aborted !== true) this.#save(endedBy);
+    return this.#result(endedBy);
+  }
+
+  #result(endedBy: CampaignEnd): CampaignResult {
+    return this.#totals.result(this.#options.scenario.name, endedBy, this.#wallMillis());
+  }
+
+  #save(endedBy: CampaignEnd): void {
+    this.#saved = { wallMillis: this.#wallMillis(), findings: this.#countFindings() };
+    this.#store?.save({
+      result: this.#result(endedBy),
+      namedSeeds: [...this.#namedSeeds],
+      verified: Object.fromEntries(this.#verified),
+    });
+  }
+
+  #saveIfDue(): void {
+    const isDue = this.#wallMillis() - this.#saved.wallMillis >= CHECKPOINT_EVERY_MILLIS;
+    const hasNews = this.#countFindings() > this.#saved.findings;
+    if (this.#endedBy === undefined && (isDue || hasNews)) this.#save('interrupted');
+  }
+
+  #countFindings(): number {
+    return this.#examined.size + Math.min(this.#totals.nondeterministic.length, 1);
   }
 
   /** Runs the first batch alone, so that later ones can reuse its profiling run and its memory measurement. */
@@ -202,16 +270,19 @@ class Campaign {
     const batch = namedSeeds === undefined ? await this.#runBatch([first], { listsNamed: true }) : undefined;
     if (batch?.broken !== undefined) return this.#add(batch);
     const chosen = namedSeeds?.map((seed): NamedGroup => ({ seeds: [seed], turn: 'before' }));
-    for (const group of groupsOfShard(chosen ?? batch?.namedGroups ?? [], seeds))
+    for (const group of groupsOfShard(chosen ?? batch?.namedGroups ?? [], seeds)) {
+      if (group.seeds.some((seed) => this.#namedSeeds.has(seed))) continue;
       this.#namedGroups[timeBudgetMillis < Infinity ? 'before' : group.turn].push(group.seeds);
+    }
     const { before, after, deferred } = this.#namedGroups;
     this.#laterCount = after.flat().length;
-    this.#totals.tested.add({ ...NOTHING_TESTED, deferredSeeds: deferred.flat().length });
+    const countedEarlier = this.#store?.earlier?.result.tested.deferredSeeds ?? 0;
+    this.#totals.tested.add({ ...NOTHING_TESTED, deferredSeeds: deferred.flat().length - countedEarlier });
     this.#enter(before.length > 0 ? 'named' : 'numbered', before.flat().length);
   }
 
   #enter(stage: CampaignProgress['stage'], namedCount = 0): void {
-    this.#current = { stage, namedRun: 0, namedCount, startMillis: this.#wallMillis() };
+    this.#current = { stage, namedRun: 0, namedCount, startMillis: performance.now() - this.#startedAt };
     this.#reportProgress();
   }
 
@@ -224,10 +295,11 @@ class Campaign {
     const mayContinue = failing.every(({ ranToEnd }) => ranToEnd) && !bails(this.#options.bail, batch);
     const isTestable = gaps.every(({ isIsolated }) => isIsolated);
     if (mayContinue && isTestable && nondeterministic.length === 0 && broken === undefined) {
-      this.#totals.gaps.push(...gaps);
+      this.#totals.addGaps(gaps);
       for (const gap of gaps) this.#options.onGap?.(gap);
       for (const remark of remarks) this.#totals.addRemark({ ...remark, seeds: 0 });
-      return callFromEventLoop(() => failing.forEach((each) => this.#addFailure(each)));
+      await callFromEventLoop(() => failing.forEach((each) => this.#addFailure(each)));
+      return this.#saveIfDue();
     }
     await callFromEventLoop(() => this.#add(batch));
     this.#endedBy = broken === undefined ? 'first-run' : 'broken';
@@ -266,7 +338,7 @@ class Campaign {
     const result = await this.#runBatch(seeds, throughImmer && { throughImmer });
     if (result === undefined) return false;
     this.#batchSize.learn(result.seedsRun, result.wallMillis);
-    this.#waiting.set(position, result);
+    this.#waiting.set(position, { ...result, named });
     await callFromEventLoop(() => this.#addFinished());
     return true;
   }
@@ -317,15 +389,19 @@ class Campaign {
     while (this.#waiting.has(this.#nextToAdd)) this.#addNext();
   }
 
-  /** After an interruption, adds the finished batches even if earlier ones are missing. */
+  /** After an interruption, adds the finished batches even if earlier ones are missing. A checkpoint can't skip any. */
   #addRemaining(): void {
+    if (this.#store !== undefined) return;
     while (this.#endedBy === 'interrupted' && this.#waiting.size > 0) this.#addNext();
   }
 
   #addNext(): void {
     const batch = this.#waiting.get(this.#nextToAdd);
     this.#waiting.delete(this.#nextToAdd++);
-    if (batch !== undefined) this.#add(batch);
+    if (batch === undefined) return;
+    for (const seed of batch.named ?? []) this.#namedSeeds.add(seed);
+    this.#add(batch);
+    this.#saveIfDue();
   }
 
   #add(batch: BatchResult): void {
@@ -361,19 +437,28 @@ class Campaign {
   #addFailure(failing: ViolatingSeed): void {
     const { seed, property, title, severity, eventIndex } = failing;
     const found = { seed, property, title, ...(severity && { severity }), eventIndex };
+    // Every attempt repeats the fault-free run.
+    const earlier = seed === NO_FAULTS ? this.#store?.earlier?.result.failures : undefined;
+    if (earlier?.some((known) => known.seed === seed && known.title === title)) return;
     this.#options.onViolation?.(failing);
-    // Named seeds have their own limit, because the result lists them first even if they run last.
-    const key = JSON.stringify([title, isNamedSeed(seed)]);
-    const examined = this.#examined.get(key) ?? 0;
+    const examined = this.#countFailure(failing);
     const limit = this.#options.examinedPerTitle ?? DEFAULT_EXAMINED_PER_TITLE;
     if (examined >= limit) return this.#report({ ...found, failure: undefined });
-    this.#examined.set(key, examined + 1);
     if (examined > 0) return this.#report({ ...found, failure: failing.failure });
     const { scenario, run = {} } = this.#options;
     const options = failing.isStrict ? { ...run, strict: true } : run;
     const { failure, divergence } = examineFailure(scenario, seed, options, failing);
     if (divergence !== undefined && !this.#hasMismatch(seed)) this.#totals.nondeterministic.push({ seed, divergence });
     this.#report({ ...found, failure });
+  }
+
+  /** Counts a failure, and returns the number of earlier ones with the same title. */
+  #countFailure({ seed, title }: Pick<CampaignFailure, 'seed' | 'title'>): number {
+    // Named seeds have their own limit, because the result lists them first even if they run last.
+    const key = JSON.stringify([title, isNamedSeed(seed)]);
+    const count = this.#examined.get(key) ?? 0;
+    this.#examined.set(key, count + 1);
+    return count;
   }
 
   #addNondeterministic(seed: string, isInChildProcess = false): void {
@@ -405,6 +490,6 @@ class Campaign {
   }
 
   #wallMillis(): number {
-    return performance.now() - this.#startedAt;
+    return (this.#store?.earlier?.result.wallMillis ?? 0) + performance.now() - this.#startedAt;
   }
 }

@@ -1,4 +1,10 @@
-/** Reads and writes a shard's result. The shard's failure files are stored in the same directory. */
+/**
+ * Reads and writes a shard's progress. The shard's failure files are stored in the same directory.
+ *
+ * Each attempt to run a shard writes its own file, with everything since the shard's first seed. Readers choose one of
+ * these files and never add them up, so two attempts can run at once without a lock.
+ */
+import { randomBytes } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import {
@@ -8,6 +14,7 @@ import {
   SEVERITIES,
   shortHash,
   toPlainJson,
+  type Commit,
   type Scenario,
 } from '@barksim/sim-core';
 import {
@@ -17,6 +24,7 @@ import {
   fields,
   fingerprint,
   listOf,
+  matching,
   oneOf,
   orNull,
   recordOf,
@@ -25,20 +33,36 @@ import {
   trueOrFalse,
   type Schema,
 } from '@barksim/sim-core/schema';
-import { readFailureFile } from '../failure/failure-file.ts';
-import { describeFileError } from '../failure/file-errors.ts';
+import { tryReadFailureFile } from '../failure/failure-file.ts';
+import { COMMIT } from '../failure/validate-failure.ts';
 import { InputFileError, readVersionedFile, writeWithDirectory, type FileFormat } from '../failure/versioned-file.ts';
 import type { SeedOptions } from '../seed-options.ts';
 import { seedsAt, type SeedSequence, type Shard } from '../seeds/seed-sequence.ts';
-import { runOrTimeOut } from '../seeds/stoppable.ts';
+import { prepareRun, runOrTimeOut } from '../seeds/stoppable.ts';
 import { DEPENDENCE_IN_WORDS } from '../verify/diagnose.ts';
-import { CAMPAIGN_ENDS, keyOfFailure, type CampaignFailure, type CampaignResult } from './campaign-result.ts';
+import {
+  CAMPAIGN_ENDS,
+  keyOfFailure,
+  type CampaignFailure,
+  type CampaignResult,
+  type Checkpoint,
+} from './campaign-result.ts';
 
-export interface ShardResult {
+/** What a shard runs. A checkpoint is only resumed if all of this is unchanged. */
+export interface ShardIdentity {
   readonly shard: Shard;
   readonly campaign: CampaignIdentity;
+  readonly commit: Commit | null;
+  /** A hash of the project's code. */
+  readonly code: string;
+  /** The other command-line options that affect the result, such as `bail`. */
+  readonly settings: object;
+}
+
+export interface ShardResult extends ShardIdentity, Checkpoint {
+  /** When the first attempt started, in ISO 8601 format. */
+  readonly startedAt: string;
   readonly workers: number;
-  readonly result: CampaignResult;
   /** Failure file paths, keyed by `keyOfFailure`. */
   readonly files: ReadonlyMap<string, string>;
 }
@@ -62,6 +86,7 @@ export function identifyCampaign(scenario: Scenario, seeds: SeedSequence, option
   const last = seeds.count === undefined ? '' : seedsAt(seeds, seeds.count - 1, 1)[0];
   let firstFingerprint: string | null = null;
   try {
+    prepareRun({ scenario, options });
     firstFingerprint = runOrTimeOut(() => runSeed(scenario, first, options), MAX_SEED_MILLIS).fingerprint;
   } catch {
     // Ignore the error here, because the campaign will report it.
@@ -86,14 +111,20 @@ const shardFile = fields({
   shard: fields({ number: count, count }),
   campaign: fields({
     scenario: text,
-    seeds: text,
+    seeds: matching(/^\d+\.\.\d*$/, 'a range such as 0..999'),
     options: fields(
       {},
       { untilMicros: count, bug: text, strict: trueOrFalse, liveness: anything, onlyHarm: trueOrFalse },
     ),
     firstFingerprint: orNull(fingerprint),
   }),
+  commit: orNull(COMMIT),
+  code: fingerprint,
+  settings: recordOf(anything),
+  startedAt: matching(/^\d{4}-\d\d-\d\dT[\d:.]+Z$/, 'a time such as 2027-01-08T03:00:00.000Z'),
   workers: count,
+  namedSeeds: listOf(text),
+  verified: recordOf(fingerprint),
   result: fields(
     {
       scenario: text,
@@ -147,36 +178,63 @@ const FORMAT: FileFormat = {
 /** Shard files don't end in `.json`, so that they aren't mistaken for failure files. */
 const EXTENSION = '.shard';
 
-/**
- * Writes a shard file atomically and returns its path. Failures are referenced by file name rather than embedded. The
- * shard file's name includes a hash of the campaign, so different campaigns don't overwrite each other.
- */
-export function writeShardFile(directory: string, { shard, campaign, workers, result, files }: ShardResult): string {
-  const { scenario, seeds, options } = campaign;
+/** Returns the start of the file names that all attempts at this shard share. */
+function prefixOf({ shard, campaign: { scenario, seeds, options }, commit, code, settings }: ShardIdentity): string {
   const name = safeFileName(`${scenario.replaceAll('/', '-')}.${shard.number}-of-${shard.count}`);
-  const hash = shortHash(JSON.stringify([scenario, seeds, options]));
-  const file = path.join(directory, `${name}.${hash}${EXTENSION}`);
+  return `${name}.${shortHash(JSON.stringify([scenario, seeds, options, commit, code, settings]))}.`;
+}
+
+/** Returns the path for a new attempt's file. */
+export function newShardFile(directory: string, identity: ShardIdentity): string {
+  return path.join(directory, `${prefixOf(identity)}${randomBytes(4).toString('hex')}${EXTENSION}`);
+}
+
+/** Writes a shard file atomically. Failures are referenced by file name rather than embedded. */
+export function writeShardFile(file: string, { result, files, ...rest }: ShardResult): void {
   const failures = result.failures.map(({ failure: _failure, ...found }) => {
     const failureFile = files.get(keyOfFailure(found));
     return { ...found, file: failureFile === undefined ? null : path.basename(failureFile) };
   });
   const nondeterministic = result.nondeterministic.map(toPlainJson);
   const stored = { ...result, failures, nondeterministic, wallMillis: Math.round(result.wallMillis) };
-  writeWithDirectory(file, formatVersionedFile(FORMAT, { shard, campaign, workers, result: stored }));
-  return file;
+  writeWithDirectory(file, formatVersionedFile(FORMAT, { ...rest, result: stored }));
 }
 
-/** Reads the shards in a directory, keyed by path. Throws InputFileError if there are none or one is invalid. */
-export function readShardFiles(directory: string): Map<string, ShardResult> {
-  const expected = 'expected the --out directory of `barksim fuzz --shard`';
-  let names: string[];
-  try {
-    names = fs.readdirSync(directory).filter((name) => name.endsWith(EXTENSION));
-  } catch (error) {
-    throw new InputFileError(`cannot read ${directory}: ${describeFileError(error)}; ${expected}`);
-  }
-  if (names.length === 0) throw new InputFileError(`no shards in ${directory}; ${expected}`);
-  return new Map(names.sort().map((name) => [path.join(directory, name), readShardFile(path.join(directory, name))]));
+/** Returns the attempt to resume. Throws InputFileError if a file is invalid, or the first seed ran differently. */
+export function findFurthestAttempt(directory: string, identity: ShardIdentity): ShardResult | undefined {
+  const names = fs.existsSync(directory) ? fs.readdirSync(directory).sort() : [];
+  const attempts = names
+    .filter((name) => name.startsWith(prefixOf(identity)) && isShardFile(name))
+    .map((name) => readShardFile(path.join(directory, name)));
+  if (attempts.some(({ campaign }) => haveDifferentRuns(campaign, identity.campaign)))
+    throw new InputFileError(
+      `cannot resume the shard in ${directory}, because its first seed now gives a different run. ` +
+        'The code or the environment has changed, or the scenario is nondeterministic. Use another --out directory',
+    );
+  return attempts.sort(byProgress).at(-1);
+}
+
+function haveDifferentRuns(one: CampaignIdentity, other: CampaignIdentity): boolean {
+  const fingerprints = [one.firstFingerprint, other.firstFingerprint];
+  return !fingerprints.includes(null) && one.firstFingerprint !== other.firstFingerprint;
+}
+
+export function isFinished({ result }: Checkpoint): boolean {
+  return result.endedBy !== 'interrupted';
+}
+
+/** Compares two attempts at the same shard. The one that got further comes last. */
+export function byProgress(left: Checkpoint, right: Checkpoint): number {
+  const runsOf = ({ result, namedSeeds }: Checkpoint): number => result.seedsRun + namedSeeds.length;
+  return (
+    runsOf(left) - runsOf(right) ||
+    Number(isFinished(left)) - Number(isFinished(right)) ||
+    left.result.wallMillis - right.result.wallMillis
+  );
+}
+
+export function isShardFile(file: string): boolean {
+  return file.endsWith(EXTENSION);
 }
 
 type StoredFailure = Omit<CampaignFailure, 'failure'> & { readonly file: string | null };
@@ -184,14 +242,15 @@ type StoredShard = Omit<ShardResult, 'result' | 'files'> & {
   readonly result: Omit<CampaignResult, 'failures'> & { readonly failures: readonly StoredFailure[] };
 };
 
-function readShardFile(file: string): ShardResult {
+/** Throws InputFileError if the file is invalid. */
+export function readShardFile(file: string): ShardResult {
   const stored = readVersionedFile(file, FORMAT) as StoredShard;
   const files = new Map<string, string>();
-  const failures = stored.result.failures.map(({ file: name, ...failure }): CampaignFailure => {
+  const failures = stored.result.failures.map(({ file: name, ...found }): CampaignFailure => {
     const failureFile = path.join(path.dirname(file), path.basename(name ?? ''));
-    if (name === null || !fs.existsSync(failureFile)) return { ...failure, failure: undefined };
-    files.set(keyOfFailure(failure), failureFile);
-    return { ...failure, failure: readFailureFile(failureFile) };
+    const failure = name === null ? undefined : tryReadFailureFile(failureFile);
+    if (failure !== undefined) files.set(keyOfFailure(found), failureFile);
+    return { ...found, failure };
   });
   return { ...stored, files, result: { ...stored.result, failures } };
 }

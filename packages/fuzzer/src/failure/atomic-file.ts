@@ -1,4 +1,5 @@
 /** Writes files atomically, by writing a temporary file in the same directory and then renaming it. */
+import { randomBytes } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 
@@ -14,7 +15,9 @@ export const TEMPORARY_ENDING = '.unfinished';
 export function temporaryName(target: string): string | undefined {
   if (DESCRIPTOR.test(path.resolve(target))) return undefined;
   const existing = fs.statSync(target, { throwIfNoEntry: false });
-  return existing === undefined || existing.isFile() ? `${target}.${process.pid}${TEMPORARY_ENDING}` : undefined;
+  if (existing !== undefined && !existing.isFile()) return undefined;
+  // A process id wouldn't be unique among containers that share a volume.
+  return `${target}.${randomBytes(4).toString('hex')}${TEMPORARY_ENDING}`;
 }
 
 /** Replaces the target atomically, and keeps its permissions. If this fails, the old file is unchanged. */

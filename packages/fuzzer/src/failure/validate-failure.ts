@@ -99,6 +99,8 @@ const anyFault = byValue((fault) => {
 /** The hash is validated strictly because reports include it in a shell command. */
 const commitHash = matching(/^[\da-f]{40,64}$/, 'a commit hash, 40 to 64 hexadecimal digits');
 
+export const COMMIT = fields({ hash: commitHash, isDirty: trueOrFalse });
+
 export const FAILURE_FILE = fields(
   {
     format: text,
@@ -117,7 +119,7 @@ export const FAILURE_FILE = fields(
     engine: text,
     ruleSeed: text,
     failingSeed: fields({ seed: text }, { untilMicros: count, liveness: trueOrFalse, onlyHarm: trueOrFalse }),
-    commit: fields({ hash: commitHash, isDirty: trueOrFalse }),
+    commit: COMMIT,
     foundIn: fields({ events: count }, { maxEvents: count, isTimedOut: trueOrFalse, isInterrupted: trueOrFalse }),
     isCheckListed: trueOrFalse,
     recordingsWithCredentials: listOf(text),

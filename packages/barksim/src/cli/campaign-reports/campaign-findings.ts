@@ -1,7 +1,15 @@
 /** Lists a campaign's findings for CI reports: violations, and any other problem that keeps it from passing. */
 import { describeFailure, printable, storyInLines } from '@barksim/debugger';
 import { keyOfFailure } from '@barksim/fuzzer';
-import { counted, grouped, titleOf, type Failure, type SourcePlace, type ThrownFact } from '@barksim/sim-core';
+import {
+  counted,
+  grouped,
+  titleOf,
+  type Commit,
+  type Failure,
+  type SourcePlace,
+  type ThrownFact,
+} from '@barksim/sim-core';
 import {
   failuresByTitle,
   gapsLine,
@@ -25,6 +33,8 @@ export interface CampaignFinding {
   readonly details: string;
   /** A command that reproduces the finding in another clone, without needing this campaign's failure files. */
   readonly command: string | undefined;
+  /** The commit that `command` checks out. If `merge` added up several, it's the one that had this failure. */
+  readonly commit?: Commit | undefined;
   /** The events that led to the violation, one sentence each. */
   readonly story?: readonly string[];
   /** The report's `look at` line, or else the one that noticed the violation. Absent if neither is known. */
@@ -71,6 +81,7 @@ export function findingsOf(terminal: Terminal, report: CampaignReport): Campaign
   if (result.endedBy === 'interrupted') {
     add('error', 'interrupted', 'the campaign was interrupted', `only ${counted(seedsRun, 'seed')} ran`);
   }
+  for (const text of result.missing ?? []) add('error', 'missing results', 'results are missing', text);
   for (const { rule, text } of result.gaps) add('inconclusive', rule, 'not tested', text, gapsLine(terminal, report));
   const [open] = undecided;
   if (open !== undefined) {
@@ -78,9 +89,10 @@ export function findingsOf(terminal: Terminal, report: CampaignReport): Campaign
     const command = runLine(terminal, scenario, open.seed, options);
     add('inconclusive', 'inconclusive', what, open.reasons.join('\n'), command);
   }
-  return findings.map(({ command, ...others }) => ({
+  return findings.map(({ command, commit = report.commit, ...others }) => ({
     ...others,
-    command: command && atCommit(report.commit, command),
+    commit,
+    command: command && atCommit(commit, command),
   }));
 }
 
@@ -100,7 +112,11 @@ function violation(terminal: Terminal, report: CampaignReport, failures: Failure
   // A nondeterministic seed may not fail again.
   if (failure === undefined) return { kind: 'violation', name: title, summary: count, details: count, command };
   const key = keyOfFailure(failures[0]);
-  return { ...findingOf(failure, count, command), file: report.smallFiles.get(key) ?? report.files.get(key) };
+  return {
+    ...findingOf(failure, count, command),
+    commit: failure.commit,
+    file: report.smallFiles.get(key) ?? report.files.get(key),
+  };
 }
 
 function findingOf(failure: Failure, headline: string, command: string): CampaignFinding {

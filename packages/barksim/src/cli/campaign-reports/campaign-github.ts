@@ -6,6 +6,7 @@ import fs from 'node:fs';
 import { escapeMarkup, PLAIN } from '@barksim/debugger';
 import type { SourcePlace } from '@barksim/sim-core';
 import { maskPrivateValues } from '@barksim/wire';
+import { describeHistory } from '../../output/campaign-history.ts';
 import type { CampaignReport, CampaignReporter } from '../../output/campaign-report.ts';
 import { replayLine } from '../../output/command-lines.ts';
 import { atCommit, describeCommit } from '../../output/commit-text.ts';
@@ -26,11 +27,11 @@ export const githubReporter: CampaignReporter = {
   report(report, terminal) {
     const findings = findingsOf(terminal, report);
     writeSummary(terminal, summaryOf(terminal, report, findings));
-    const commit = report.commit === undefined ? [] : [`Found at ${describeCommit(report.commit)}.`];
     const { scenario, coverage } = report.result;
-    const errors = findings.slice(0, MAX_ANNOTATIONS).map(({ name, summary, story = [], command, place }) => {
+    const errors = findings.slice(0, MAX_ANNOTATIONS).map(({ name, summary, story = [], command, place, commit }) => {
+      const found = commit === undefined ? [] : [`Found at ${describeCommit(commit)}.`];
       const reproduce = command === undefined ? [] : [`Reproduce: ${command}`];
-      const lines = [summary, ...story, ...describeRefusals(coverage), ...commit, ...reproduce];
+      const lines = [summary, ...story, ...describeRefusals(coverage), ...found, ...reproduce];
       return annotation('error', `${scenario}: ${name}`, lines.join('\n'), place);
     });
     const warnings = report.saved
@@ -63,7 +64,9 @@ function writeSummary(terminal: Terminal, markdown: string): void {
 function summaryOf(terminal: Terminal, report: CampaignReport, findings: readonly CampaignFinding[]): string {
   const uncovered = report.uncovered.length === 0 ? [] : [`Not covered: ${report.uncovered.join(', ')}`];
   const refusals = describeRefusals(report.result.coverage);
-  const figures = [describeTotals({ ...terminal, style: PLAIN }, report), ...refusals, ...uncovered].join('\n');
+  const plain = { ...terminal, style: PLAIN };
+  const history = report.history === undefined ? [] : [describeHistory(plain, report.history)];
+  const figures = [describeTotals(plain, report), ...refusals, ...uncovered, ...history].join('\n');
   const sections = findings.flatMap((finding) => {
     const { name, summary, details } = finding;
     const title = `<b>${escapeMarkup(name)}</b>: ${escapeMarkup(summary)}`;
@@ -82,7 +85,7 @@ function describeReproduction(terminal: Terminal, report: CampaignReport, findin
   const page = report.hasPages ? `open <code>${escapeMarkup(pageFileOf(file))}</code> or ` : '';
   return [
     `To see this run, download the job's failure files, and ${page}replay it:`,
-    preformatted(atCommit(report.commit, replayLine(terminal, file))),
+    preformatted(atCommit(finding.commit, replayLine(terminal, file))),
     'Without those files, you can rerun the seed, which gives the run before any shrinking:',
     ...rerun,
   ];

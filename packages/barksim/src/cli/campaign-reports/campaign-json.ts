@@ -45,6 +45,8 @@ export const jsonReporter: CampaignReporter = {
       eventsPerSecond: Math.round((1_000 * events) / Math.max(wallMillis, 1)),
       tested: result.tested,
       gaps: result.gaps,
+      missing: result.missing,
+      history: report.history,
       untried: result.untried ?? null,
       coverage: result.coverage,
       codeCoverage,

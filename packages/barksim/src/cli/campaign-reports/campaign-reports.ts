@@ -155,6 +155,7 @@ const STATUS: Readonly<Record<CampaignVerdict, ExitStatus>> = {
 
 function exitStatus({ result, saved }: CampaignReport): ExitStatus {
   const status = STATUS[verdictOf(result)];
+  if (status === EXIT.inconclusive && result.missing !== undefined) return EXIT.usage;
   const isUnfixed = saved.some(({ failure }) => failure !== undefined);
   return isUnfixed && (status === EXIT.pass || status === EXIT.inconclusive) ? EXIT.violation : status;
 }

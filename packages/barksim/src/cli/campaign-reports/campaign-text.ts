@@ -2,6 +2,7 @@
 import { describeFailure, printable, wrapped } from '@barksim/debugger';
 import { countFailedSeeds, DEPENDENCE_IN_WORDS, keyOfFailure, verdictOf, type CampaignResult } from '@barksim/fuzzer';
 import { counted, grouped, IGNORED, NO_FAULTS, titleOf } from '@barksim/sim-core';
+import { describeHistory } from '../../output/campaign-history.ts';
 import {
   failuresByTitle,
   gapsLine,
@@ -57,6 +58,8 @@ export const textReporter: CampaignReporter = {
       describeUnexpected(terminal, bug, result.failures),
       inconclusiveSeeds(terminal, report),
       diagnosis(terminal, result),
+      report.history === undefined ? '' : describeHistory(terminal, report.history),
+      missingResults(terminal, result),
       commandsForOthers(terminal, report),
     ];
     return sections.filter((section) => section !== '').join('\n\n');
@@ -135,6 +138,7 @@ function describeVerdict(style: Terminal['style'], result: CampaignResult): stri
     return style.bad(describeFirstRun(result));
   if (failed > 0) return style.bad(describeFailed(result, failures));
   if (broken !== undefined) return style.bad(`stopped at seed ${broken.seed}, after ${seeds}`);
+  if (result.missing !== undefined) return style.bad(`incomplete after ${seeds}, because results are missing`);
   if (verdictOf(result) === 'incomplete') return style.bad(describeIncomplete(result));
   if (result.gaps.length > 0 || result.undecided.length > 0) return style.bad(`${seeds}, inconclusive`);
   return result.seedsRun === 0 ? style.bad('no seeds ran') : style.strong(`${seeds}, no failures`);
@@ -229,6 +233,12 @@ function inconclusiveSeeds({ width, style }: Terminal, report: CampaignReport): 
     .slice(0, SHOWN_PER_TITLE)
     .map(({ seed, reasons }) => wrapped(`seed ${seed}: ${reasons.join('; ')}`, width, '  ', '    '));
   return [`${style.strong('Inconclusive')}: ${counted(seeds.length, 'seed')}`, ...shown].join('\n');
+}
+
+function missingResults({ style }: Terminal, { missing }: CampaignResult): string {
+  if (missing === undefined) return '';
+  const advice = "Add each shard's directory, and run unfinished shards again with the same command to resume them.";
+  return [style.bad('Results are missing:'), ...missing.map((text) => `  ${printable(text)}`), advice].join('\n');
 }
 
 function diagnosis({ style, width }: Terminal, { nondeterministic: [first] }: CampaignResult): string {

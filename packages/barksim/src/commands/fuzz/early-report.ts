@@ -21,6 +21,12 @@ export class EarlyReport {
     this.#options = options;
   }
 
+  /** Counts the seeds and findings of a shard's earlier attempts, which have already announced them. */
+  resume({ seedsRun, failures }: CampaignResult): void {
+    this.#seedsRun = seedsRun;
+    for (const { title } of failures) this.#violations.set(title, `Found earlier: ${printable(title)}`);
+  }
+
   /** Returns the text that announces a violation, or undefined if one with the same title was already announced. */
   addViolation({ seed, title, seen, isStrict }: ViolatingSeed): string | undefined {
     if (this.#violations.has(title)) return undefined;

@@ -1,9 +1,10 @@
 /** `barksim fuzz`: runs a scenario or program files with many seeds. */
+import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import type { InferredOptionTypes } from 'yargs';
 import { printable } from '@barksim/debugger';
-import { isDivergenceError, isTimeoutError, isUsageError, UsageError } from '@barksim/project';
+import { findLayout, isDivergenceError, isTimeoutError, isUsageError, UsageError } from '@barksim/project';
 import { callFromEventLoop, counted, DivergenceError, NO_FAULTS, titleOf } from '@barksim/sim-core';
 import { findUserErrorLocation } from '@barksim/sim-core/built-in-sources';
 import {
@@ -16,10 +17,11 @@ import {
   identifyCampaign,
   keyOfFailure,
   PoolRunner,
+  readFailureFile,
   SEED_LIMIT_MILLIS,
   seedsOfShard,
+  shrunkFileOf,
   writeAtomically,
-  writeShardFile,
   type BrokenSeed,
   type CampaignFailure,
   type CampaignResult,
@@ -39,16 +41,18 @@ import { asInteger, asMillis, asSeeds, asShard } from '../../input/option-values
 import { failuresByTitle, type CampaignReport, type SavedFailure } from '../../output/campaign-report.ts';
 import { checkCodeCoverage } from '../../output/code-coverage.ts';
 import { brokenSeedLine, replayLine, shrinkLine } from '../../output/command-lines.ts';
-import { checkOutDirectory, saveFailure, writeOrWarn } from '../../output/out-directory.ts';
+import { checkOutDirectory, saveFailure } from '../../output/out-directory.ts';
 import { createProgress, withProgress, withRunProgress } from '../../output/progress.ts';
 import { printError, printHarnessError, printProblem } from '../../output/terminal.ts';
 import { isUnknownScenario, type Catalog } from '../../project/catalog.ts';
+import { hashCode } from '../../project/code-hash.ts';
 import { currentCommit } from '../../project/commit.ts';
 import { replaySavedFile } from '../../runs/replay-saved-file.ts';
 import { runCampaignWithoutStories } from '../../runs/runs.ts';
 import { EarlyReport } from './early-report.ts';
 import { explainFailure, type ExplainOptions } from './explain-failure.ts';
 import { findHarm } from './harm.ts';
+import { ShardStore } from './shard-store.ts';
 
 const DEFAULT_SEEDS = 1_000;
 const DEFAULT_PROGRAM_SEEDS = 100;
@@ -96,6 +100,9 @@ const OPTIONS = {
   ...REPORT_OPTIONS,
   ...PROGRAM_OPTIONS,
 } as const;
+
+/** The options that must be the same to resume a shard, besides its seeds and the options of each run. */
+const SHARD_SETTINGS = ['bail', 'coverage', 'verify', 'verify-every', 'seed-time', ...Object.keys(PROGRAM_OPTIONS)];
 
 type FuzzArguments = InferredOptionTypes<typeof OPTIONS>;
 
@@ -169,24 +176,26 @@ function readPlan(
   };
 }
 
-async function fuzz(catalog: Catalog, plan: FuzzPlan): Promise<ExitStatus> {
+async function fuzz(context: CommandContext, plan: FuzzPlan): Promise<ExitStatus> {
   const { terminal, scenario, args, options } = plan;
   const reports = new CampaignReports(terminal, args);
   checkOutDirectory(plan.out);
   if (args.coverage === true) checkCodeCoverage('--coverage', scenario);
   const commit = currentCommit();
-  const files = new Map<string, string>();
+  const store = await openShard(context, plan);
+  const files = store?.files ?? new Map<string, string>();
   const early = new EarlyReport(terminal, scenario.name, options);
+  if (store?.earlier !== undefined) early.resume(store.earlier.result);
   let saved: SavedFailure[] = [];
   let result: CampaignResult;
   try {
     // Shards skip the saved failures, because every shard would report the same ones.
     if (args.shard === undefined && args.bug === undefined) {
       warnOfUnshrunk(plan);
-      await warnOfUnknownScenarios(catalog, plan);
+      await warnOfUnknownScenarios(context, plan);
       saved = await withRunProgress(terminal, 'replaying saved failures', () => replaySaved(plan));
     }
-    result = await runPlan(plan, files, early);
+    result = await runPlan(plan, files, early, store);
     if (result.broken?.isUsageError === true) throw usageErrorOf(plan, result.broken);
   } catch (error) {
     if (isUsageError(error)) throw error;
@@ -200,7 +209,6 @@ async function fuzz(catalog: Catalog, plan: FuzzPlan): Promise<ExitStatus> {
     reports.reportError(scenario.name, printHarnessError(terminal, `cannot fuzz ${scenario.name}`, error));
     return EXIT.harness;
   }
-  const isSaved = await callFromEventLoop(() => saveShard(plan, result, files));
   const { out, signal } = plan;
   const seedLimitMillis = args['seed-time'];
   // Don't shrink a nondeterministic scenario, because the result wouldn't be reproducible.
@@ -216,7 +224,10 @@ async function fuzz(catalog: Catalog, plan: FuzzPlan): Promise<ExitStatus> {
   const recordings = args.out !== undefined && hasCostlyRuns(scenario) ? new Map<string, Recording>() : undefined;
   const explaining = { terminal, scenario, out, shrinks, recordings, pool, seedLimitMillis, signal };
   const maxShrunk = hasCostlyRuns(scenario) && args.time === undefined ? SHRUNK_COSTLY_FINDINGS : Infinity;
-  const { failures, smallFiles } = await explainFirstFailures({ result, saved, files }, maxShrunk, explaining);
+  const { failures, smallFiles } = await explainFirstFailures(
+    { result, saved, files },
+    { ...explaining, maxShrunk, earlierFiles: store?.earlier?.files },
+  );
   const harm = shrinks && !signal.aborted ? await findHarm(result, failures, explaining) : undefined;
   await pool?.close();
   const campaign = {
@@ -235,7 +246,7 @@ async function fuzz(catalog: Catalog, plan: FuzzPlan): Promise<ExitStatus> {
   // Don't write pages into the project's own failures directory, whose files are committed as tests.
   if (args.out !== undefined) await writePages(plan, campaign, recordings);
   if (plan.signal.aborted) return EXIT.interrupted;
-  return isSaved ? status : EXIT.harness;
+  return store?.isSaved === false ? EXIT.harness : status;
 }
 
 /** Adds the seed to a usage error, unless it came from the fault-free run that starts every campaign. */
@@ -290,7 +301,12 @@ async function replaySaved({ terminal, scenario, catalogUrl, failures, args }: F
 }
 
 /** Runs the campaign. Saves each failure as soon as it is found, so that none are lost to an interruption. */
-function runPlan(plan: FuzzPlan, files: Map<string, string>, early: EarlyReport): Promise<CampaignResult> {
+function runPlan(
+  plan: FuzzPlan,
+  files: Map<string, string>,
+  early: EarlyReport,
+  store: ShardStore | undefined,
+): Promise<CampaignResult> {
   const { terminal, scenario, workers, catalogUrl, args, signal } = plan;
   const { shard, time: timeBudgetMillis } = args;
   const seeds = shard === undefined ? plan.seeds : seedsOfShard(plan.seeds, shard);
@@ -321,46 +337,53 @@ function runPlan(plan: FuzzPlan, files: Map<string, string>, early: EarlyReport)
   };
   if (!plan.isInline) plan.pool = new PoolRunner(threads, !hasCostlyRuns(scenario));
   return withProgress(progress, (showProgress) =>
-    runCampaignWithoutStories({
-      scenario,
-      seeds,
-      isShard: shard !== undefined,
-      run: plan.options,
-      returnsBroken: true,
-      bail: args.bail === true,
-      codeCoverage: args.coverage === true,
-      ...(plan.pool === undefined ? { seedLimitMillis } : { runner: plan.pool }),
-      signal,
-      onProgress(totals) {
-        showProgress(totals);
-        early.update(totals);
-        plan.leaveSummary(early.summarize());
+    runCampaignWithoutStories(
+      {
+        scenario,
+        seeds,
+        isShard: shard !== undefined,
+        run: plan.options,
+        returnsBroken: true,
+        bail: args.bail === true,
+        codeCoverage: args.coverage === true,
+        ...(plan.pool === undefined ? { seedLimitMillis } : { runner: plan.pool }),
+        signal,
+        onProgress(totals) {
+          showProgress(totals);
+          early.update(totals);
+          plan.leaveSummary(early.summarize());
+        },
+        onGap: ({ text }) =>
+          progress.print(printable(`barksim: this campaign can't pass, but will keep running. ${text}`)),
+        onViolation(violation) {
+          const text = early.addViolation(violation);
+          if (text === undefined) return;
+          progress.print(text);
+          plan.leaveSummary(early.summarize());
+          // Save it now, because `onFailure` only comes after another run.
+          save(violation);
+        },
+        onFailure: save,
+        ...(timeBudgetMillis !== undefined && { timeBudgetMillis }),
+        ...(args.verify === true && { verify: { every: args['verify-every'] ?? DEFAULT_VERIFY_EVERY, catalogUrl } }),
       },
-      onGap: ({ text }) =>
-        progress.print(printable(`barksim: this campaign can't pass, but will keep running. ${text}`)),
-      onViolation(violation) {
-        const text = early.addViolation(violation);
-        if (text === undefined) return;
-        progress.print(text);
-        plan.leaveSummary(early.summarize());
-        // Save it now, because `onFailure` only comes after another run.
-        save(violation);
-      },
-      onFailure: save,
-      ...(timeBudgetMillis !== undefined && { timeBudgetMillis }),
-      ...(args.verify === true && { verify: { every: args['verify-every'] ?? DEFAULT_VERIFY_EVERY, catalogUrl } }),
-    }),
+      store,
+    ),
   );
 }
 
 /**
  * Shrinks the first failure of each distinct problem, up to `maxShrunk` of them, and adds the events that explain it.
- * Problems that already have a saved failure aren't shrunk again, so repeating the campaign shrinks the rest.
+ * Problems that already have a saved failure aren't shrunk again, so repeating the campaign shrinks the rest. A resumed
+ * shard reuses the shrunk versions of its `earlierFiles`.
  */
 async function explainFirstFailures(
   { result, saved, files }: Pick<CampaignReport, 'result' | 'saved' | 'files'>,
-  maxShrunk: number,
-  options: ExplainOptions,
+  {
+    maxShrunk,
+    earlierFiles,
+    ...options
+  }: ExplainOptions & { maxShrunk: number; earlierFiles: CampaignReport['files'] | undefined },
 ): Promise<Pick<CampaignResult, 'failures'> & Pick<CampaignReport, 'smallFiles'>> {
   const failures = [...result.failures];
   const smallFiles = new Map<string, string>();
@@ -372,6 +395,12 @@ async function explainFirstFailures(
     if (first.failure === undefined) continue;
     const key = keyOfFailure(first);
     const file = files.get(key);
+    if (file !== undefined && earlierFiles?.has(key) === true && fs.existsSync(shrunkFileOf(file))) {
+      failures[failures.indexOf(first)] = { ...first, failure: readFailureFile(shrunkFileOf(file)) };
+      smallFiles.set(key, shrunkFileOf(file));
+      attempts += 1;
+      continue;
+    }
     const needsShrinking = options.shrinks && !known.includes(first.title);
     const shrinks = needsShrinking && attempts < maxShrunk;
     if (shrinks) attempts += 1;
@@ -411,13 +440,22 @@ async function writePages(
   }
 }
 
-/** Writes this shard's result for `merge`. Returns false if that fails. */
-function saveShard(
-  { terminal, scenario, seeds, args: { shard }, options, workers, out }: FuzzPlan,
-  result: CampaignResult,
-  files: ReadonlyMap<string, string>,
-): boolean {
-  if (shard === undefined) return true;
-  const content = { shard, campaign: identifyCampaign(scenario, seeds, options), workers, result, files };
-  return writeOrWarn(terminal, `the shard's result to ${out}`, () => writeShardFile(out, content));
+/** Opens a shard's saved progress. Returns undefined if the campaign isn't sharded. */
+async function openShard({ project }: CommandContext, plan: FuzzPlan): Promise<ShardStore | undefined> {
+  const { terminal, scenario, seeds, options, args } = plan;
+  if (args.shard === undefined) return undefined;
+  const given = Object.entries(args).filter(([name, value]) => SHARD_SETTINGS.includes(name) && value !== false);
+  const identify = () => callFromEventLoop(() => identifyCampaign(scenario, seeds, options));
+  const store = new ShardStore(plan, {
+    shard: args.shard,
+    campaign: await withRunProgress(terminal, 'running the first seed', identify),
+    commit: currentCommit() ?? null,
+    code: hashCode((await findLayout(project.directory)).directory),
+    // Having a time budget changes which trials run, but its length only decides when to stop.
+    settings: { ...Object.fromEntries(given.sort()), hasTimeBudget: args.time !== undefined },
+  });
+  const seedsRun = store.earlier?.result.seedsRun;
+  if (seedsRun !== undefined)
+    printProblem(terminal, `resuming the shard in ${plan.out} after ${counted(seedsRun, 'seed')}`);
+  return store;
 }

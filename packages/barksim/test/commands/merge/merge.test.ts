@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { beforeEach, expect, it } from 'vitest';
-import { SLOW, workingDirectory } from '../../../../../testing/test-kit.ts';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { SLOW, workingDirectory, writeProject } from '../../../../../testing/test-kit.ts';
 import { barksim, parsed } from '../../support/run-barksim.ts';
 import { FAILING, readProjectFile, writeTinyProject } from '../../support/tiny-project.ts';
 
@@ -27,10 +27,64 @@ it('reports the same result as an unsharded campaign', async () => {
     'job-1',
     'job-2',
   ]);
-  expect(await barksim(['merge', 'job-2'])).toMatchObject({
-    status: 2,
-    stderr: 'barksim: missing shards 1/2: add their directories, or run them again\n',
+});
+
+it('reports the findings of the other shards if one is missing', async () => {
+  await barksim([...CAMPAIGN, '--shard', '1/2', '--out', 'a']);
+  fs.mkdirSync(path.join(workingDirectory(), 'b'));
+  const { status, stdout } = await barksim(['merge', 'a', 'b', '--reporter', 'github']);
+  expect(status).toBe(1);
+  expect(stdout).toContain('3 of 3 seeds failed');
+  expect(stdout).toMatch(/Results are missing:\n {2}no shards in b; .*\n {2}missing shards 2\/2\n/);
+  expect(stdout).toMatch(/^::error .*missing shards 2\/2/m);
+});
+
+it('exits with 2 if a shard is missing and the others pass', async () => {
+  await barksim(['fuzz', 'ticks', '--seeds', '2', '--shard', '1/2', '--out', 'a']);
+  const stdout = expect.stringContaining('incomplete after 1 seed, because results are missing');
+  expect(await barksim(['merge', 'a'])).toMatchObject({ status: 2, stdout });
+});
+
+it('a shard resumes with the same command, but not after its code or options change', SLOW, async () => {
+  const command = [...CAMPAIGN, '--shard', '1/1', '--out', 'a'];
+  await barksim(command);
+  writeProject({ 'result.json': '{}', 'fuzz.log': 'output' });
+  expect(await barksim(command)).toMatchObject({
+    status: 1,
+    stdout: expect.stringContaining('6 of 6 seeds failed'),
+    stderr: 'barksim: resuming the shard in a after 6 seeds\n',
   });
+  expect((await barksim([...command, '--bail'])).stderr).not.toContain('resuming');
+  expect((await barksim(['merge', 'a'])).stdout).toContain('the same shard with different code or options');
+  writeProject({ 'src/store.ts': 'export {};' });
+  expect((await barksim(command)).stderr).not.toContain('resuming');
+});
+
+it('adds up nights, and says when a finding was first and last seen', SLOW, async () => {
+  onTestFinished(() => void vi.useRealTimers());
+  const runNight = async (day: number): Promise<void> => {
+    vi.setSystemTime(`2027-01-0${day}T03:00:00Z`);
+    await barksim([
+      'fuzz',
+      ...FAILING,
+      '--no-shrink',
+      '--seeds',
+      `${day}0..${day}1`,
+      '--shard',
+      '1/1',
+      '--out',
+      `${day}`,
+    ]);
+  };
+  await runNight(1);
+  await runNight(2);
+  writeProject({ 'src/store.ts': 'export {};' });
+  await runNight(3);
+  const { seedsRun, history } = parsed(await barksim(['merge', '3', '1', '2', '--json']));
+  expect({ seedsRun, ...history }).toMatchObject({ seedsRun: 6, commits: [{ seedsRun: 4 }, { seedsRun: 2 }] });
+  expect((await barksim(['merge', '1', '2', '3'])).stdout).toContain(
+    '  counts ticks\n    first seen 2027-01-01 03:00 UTC\n    last seen  2027-01-03 03:00 UTC\n',
+  );
 });
 
 it("reports a shard's shrunk failure, even after its directory was moved", SLOW, async () => {
