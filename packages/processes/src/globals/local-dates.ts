@@ -1,6 +1,6 @@
 /** Makes `Date` and `Intl` use the current process's time zone and locale. */
 import { findCurrentGuest } from '../guest/current-guest.ts';
-import { LANGUAGE } from './locale.ts';
+import { withDefaultLocale } from './locale.ts';
 import { findTimeZone, type TimeZone } from './time-zone.ts';
 
 type Method = (this: Date, ...args: any[]) => unknown;
@@ -27,10 +27,11 @@ function describeZone(date: Date, zone: TimeZone | undefined): string {
 }
 
 /** Fills in the process's locale and time zone in a formatting function's arguments. */
-export function withLocalDefaults([language = LANGUAGE, options]: readonly any[]): unknown[] {
+export function withLocalDefaults([locales, options]: readonly any[]): unknown[] {
   if (typeof options?.timeZone === 'string') findCurrentGuest()?.machine.dates.namedZones.add(options.timeZone);
   const zone = options?.timeZone === undefined && options !== null ? findTimeZone() : undefined;
-  return [language, zone === undefined ? options : Object.create(Object(options), { timeZone: { value: zone.id } })];
+  const withZone = zone === undefined ? options : Object.create(Object(options), { timeZone: { value: zone.id } });
+  return [withDefaultLocale(locales), withZone];
 }
 
 const FIELDS = ['Date', 'FullYear', 'Hours', 'Milliseconds', 'Minutes', 'Month', 'Seconds', 'Year'];

@@ -2,6 +2,7 @@
 import vm from 'node:vm';
 import { copyModule } from '../confinement/modules.ts';
 import { languageClocks, valueProperties } from '../globals/hidden-clocks.ts';
+import { languageReplacements } from '../globals/locale.ts';
 import { drawFloat } from '../globals/randomness.ts';
 import { SIMULATED_ATOMICS } from '../threads/atomics.ts';
 
@@ -20,6 +21,7 @@ function createContext(given?: any, options?: Options): vm.Context {
   const owns = (name: string): boolean => !(isObject && name in given);
   const properties = [
     ...languageClocks(global, owns),
+    ...languageReplacements(global, owns).flatMap(([owner, members]) => valueProperties(owner, members)),
     ...(owns('Math') ? valueProperties(global.Math, { random: drawFloat }) : []),
     ...(owns('Atomics') ? valueProperties(global.Atomics, SIMULATED_ATOMICS) : []),
   ];

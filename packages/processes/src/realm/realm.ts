@@ -121,7 +121,7 @@ const LANGUAGE_CLOCKS = languageClocks(globalThis);
 const FIXED_REPLACEMENTS = REPLACEMENTS.flatMap(([owner, members]) => valueProperties(owner, members));
 
 export function collectReplacements(): Property[] {
-  const values = [privateKeyReplacement(), ...languageReplacements(), ...denySharedFunctions()];
+  const values = [privateKeyReplacement(), ...languageReplacements(globalThis), ...denySharedFunctions()];
   return [
     ...FIXED_REPLACEMENTS,
     ...values.flatMap(([owner, members]) => valueProperties(owner, members)),
