@@ -145,7 +145,7 @@ export function describeProgram(
   base: string,
 ): (group: string, cluster: ProcessCluster) => GuestOptions {
   const { env = {}, args = [], waitFor = [], replace = {}, patch = {}, build } = options;
-  const absolute = build === undefined ? findProgramFile(file, base) : absolutePathOf(file, base);
+  const absolute = build === undefined ? inRealPackage(findProgramFile(file, base), base) : absolutePathOf(file, base);
   if (options.replace !== undefined) findFile('source file for `replace`:', file, base);
   const { nodeOptions = [], visibleFiles = [], substitutes = {}, addons = {} } = options;
   const { maxDescriptors } = options;
@@ -195,6 +195,13 @@ export function describeProgram(
       replacements,
     };
   };
+}
+
+/** Resolves the symbolic links that lead to a program's package, because the package is mounted by its real path. */
+function inRealPackage(program: string, base: string): string {
+  const directory = workingPackageOf(program, {}, base);
+  if (!isInside(toSimulatedPath(program), toSimulatedPath(directory))) return program;
+  return withoutGuards(() => path.join(fs.realpathSync(directory), path.relative(directory, program)));
 }
 
 /** Returns the absolute paths of `visibleFiles`. */
