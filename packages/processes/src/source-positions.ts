@@ -48,34 +48,104 @@ export function locateOriginal(file: string, compiled: Position): Position {
   return position;
 }
 
-/** Matches `(/path/server.ts:12:7)` and `at /path/server.ts:12:7`. Allows directories with names like `(shop)`. */
-const PLACE = /(?<=\(|at |async )(?:file:\/\/)?(\/(?:[^():]|(?<=\/)\([\w.-]+\))+):(\d+):(\d+)/g;
-
-const FIRST_PLACE = new RegExp(PLACE.source);
-
-/** Maps the positions in a stack trace back to the original files. */
-export function mapStack(stack: string): string {
-  return stack.replace(PLACE, (place, file: string, line: string, column: string) => {
-    const maps = mapsByFile.get(file);
-    if (maps === undefined || maps.length === 0) return place;
-    const position = locateOriginal(file, { line: Number(line) - 1, column: Number(column) - 1 });
-    return `${file}:${position.line + 1}:${position.column + 1}`;
-  });
+/** A 1-based position in a loaded file. */
+interface Place {
+  readonly file: string;
+  readonly line: number;
+  readonly column: number;
 }
 
-/** Rewrites the file paths in stack frames, for converting between simulated and real paths. */
-export function mapFiles(text: string, map: (file: string) => string): string {
-  return text.replace(PLACE, (place, file: string) => place.replace(file, () => map(file)));
+type MapFile = (file: string) => string;
+
+const unchanged = <Value>(value: Value): Value => value;
+const formatPlace = ({ file, line, column }: Place): string => `${file}:${line}:${column}`;
+
+function toOriginalPlace({ file, line, column }: Place): Place {
+  const position = locateOriginal(file, { line: line - 1, column: column - 1 });
+  return { file, line: position.line + 1, column: position.column + 1 };
+}
+
+function withoutCounters({ file, line, column }: Place): Place {
+  return { file, line, column: columnWithoutCounters(file, line, column) };
+}
+
+const LINE_AND_COLUMN = /:(\d+):(\d+)/g;
+/** Matches where a path or file URL may start in a stack frame. */
+const FILE_START = /(?<=\(|at |async )(?:\/|[a-z]:\\|file:\/\/)/gi;
+const MAX_PATH_LENGTH = 4_096;
+
+/**
+ * Finds each `file:line:column` in a text. A path can contain any character, so no pattern can tell where it starts and
+ * ends. Instead, it has to name a loaded file, after conversion with `toHost`.
+ */
+function* findPlaces(text: string, toHost: MapFile = unchanged): Generator<Place & { start: number; end: number }> {
+  for (const { 0: suffix, 1: line, 2: column, index } of text.matchAll(LINE_AND_COLUMN)) {
+    const nearby = text.slice(Math.max(0, index - MAX_PATH_LENGTH), index);
+    const before = nearby.slice(nearby.lastIndexOf('\n') + 1);
+    for (const start of before.matchAll(FILE_START)) {
+      const name = before.slice(start.index);
+      const file = toHost(fileOfName(name));
+      if (!mapsByFile.has(file)) continue;
+      yield {
+        file,
+        line: Number(line),
+        column: Number(column),
+        start: index - name.length,
+        end: index + suffix.length,
+      };
+      break;
+    }
+  }
+}
+
+function replacePlaces(text: string, describe: (place: Place) => string, toHost?: MapFile): string {
+  let result = '';
+  let copied = 0;
+  for (const place of findPlaces(text, toHost)) {
+    result += text.slice(copied, place.start) + describe(place);
+    copied = place.end;
+  }
+  return result + text.slice(copied);
+}
+
+/** Converts the simulated paths in a text's stack frames to real paths. */
+export function withHostPaths(text: string, toHost: MapFile): string {
+  return replacePlaces(text, formatPlace, toHost);
+}
+
+/** Converts the real paths in a text's stack frames to simulated paths. */
+export function withSimulatedPaths(text: string, toInside: MapFile): string {
+  return replacePlaces(text, (place) => formatPlace({ ...place, file: toInside(place.file) }));
+}
+
+/** Formats a call site for the program, with its simulated path and its position in the original file. */
+export function describeCall(call: NodeJS.CallSite, toInside: MapFile): string {
+  // Use the prototype's methods, because call sites shown to the program override them.
+  const { toString, getFileName } = Object.getPrototypeOf(call);
+  const text: string = toString.call(call);
+  if (call.isEval()) return describeEval(text, toInside);
+  const place = loadedPlaceOf(call);
+  if (!mapsByFile.has(place.file)) return text;
+  return text.replace(formatPlace({ ...place, file: getFileName.call(call) }), () =>
+    formatPlace(shownPlace(place, toInside)),
+  );
+}
+
+/** Like `describeCall`, for the place that called `eval`, which V8 only provides as text. */
+export function describeEval(text: string, toInside: MapFile): string {
+  const shown = replacePlaces(text, (place) => formatPlace(shownPlace(place, toInside)));
+  // barksim calls `Function` on behalf of some modules.
+  return shown.replace(/file:\/\/\S*:\d+:\d+/g, '<anonymous>');
+}
+
+/** Converts a position in running code to the one that the program sees. */
+export function shownPlace(place: Place, toInside: MapFile): Place {
+  return { ...toOriginalPlace(withoutCounters(place)), file: toInside(place.file) };
 }
 
 /** Adjusts the columns in a freshly captured stack trace to hide code coverage counters. */
-export function hideCounters(stack: string): string {
-  if (!hasMarks()) return stack;
-  return stack.replace(
-    PLACE,
-    (place, file: string, line: string, column: string) =>
-      place.slice(0, -column.length) + columnWithoutCounters(file, Number(line), Number(column)),
-  );
+function hideCounters(stack: string): string {
+  return hasMarks() ? replacePlaces(stack, (place) => formatPlace(withoutCounters(place))) : stack;
 }
 
 const MAX_FRAMES = 50;
@@ -87,7 +157,7 @@ const formatCalls = (_error: Error, calls: NodeJS.CallSite[]): string => ['Error
 function formatProgramCalls(error: Error, calls: NodeJS.CallSite[]): string {
   const isOfProgram = (call: NodeJS.CallSite): boolean => {
     const file = call.getFileName();
-    return file ? mapsByFile.has(file.startsWith('file://') ? file.slice('file://'.length) : file) : call.isEval();
+    return file ? mapsByFile.has(fileOfName(file)) : call.isEval();
   };
   return formatCalls(error, calls.filter(isOfProgram));
 }
@@ -144,12 +214,22 @@ export function callsInProcess(stack: readonly NodeJS.CallSite[]): NodeJS.CallSi
 }
 
 /** Caches URL-to-path conversions, because every stack trace contains many barksim frames with file URLs. */
-const fileOfUrl = memoize((url: string) => fileURLToPath(url));
+const fileOfUrl = memoize((url: string) => {
+  try {
+    return fileURLToPath(url);
+  } catch {
+    // A program can print any URL.
+    return url;
+  }
+});
+
+function fileOfName(pathOrUrl: string): string {
+  return pathOrUrl.startsWith('file:') ? fileOfUrl(pathOrUrl) : pathOrUrl;
+}
 
 function fileOfCall(call: NodeJS.CallSite): string {
   // Use the prototype's method, because call sites shown to the program override it to return the simulated path.
-  const file: string = Object.getPrototypeOf(call).getFileName?.call(call) ?? call.getFileName() ?? '';
-  return file.startsWith('file:') ? fileOfUrl(file) : file;
+  return fileOfName(Object.getPrototypeOf(call).getFileName?.call(call) ?? call.getFileName() ?? '');
 }
 
 /** Returns `user` for a frame in the user's code or `ownPackages`, `package` for a dependency, or else undefined. */
@@ -175,17 +255,16 @@ export function placeOfCall(call: NodeJS.CallSite): SourcePlace {
 }
 
 function sourceOfCall(call: NodeJS.CallSite): SourcePlace {
-  const file = fileOfCall(call);
-  const { line, column } = locateOriginal(file, {
-    line: call.getLineNumber()! - 1,
-    column: call.getColumnNumber()! - 1,
-  });
-  return sourceAt(file, line + 1, column + 1);
+  return sourceAt(toOriginalPlace(loadedPlaceOf(call)));
 }
 
-/** Maps a 1-based position in a loaded file to its source location, with a real path. */
-function sourceAt(file: string, line: number | string, column: number | string): SourcePlace {
-  return bundles.get(file)?.(Number(line), Number(column)) ?? { file, line: Number(line) };
+export function loadedPlaceOf(call: NodeJS.CallSite): Place {
+  return { file: fileOfCall(call), line: call.getLineNumber()!, column: call.getColumnNumber()! };
+}
+
+/** Maps a position in a loaded file to its source location, with a real path. */
+function sourceAt({ file, line, column }: Place): SourcePlace {
+  return bundles.get(file)?.(line, column) ?? { file, line };
 }
 
 /** Collapses a program's output to one line, dropping Node.js and barksim frames from any stack traces. */
@@ -198,8 +277,8 @@ export function withProgramFrames(text: string): string {
   const describe = (frame: string): string =>
     programFrames(frame).length === 0
       ? ''
-      : frame.replace(PLACE, (_place, loaded: string, ...[row, column]: string[]) => {
-          const { file, line } = sourceAt(loaded, row!, column!);
+      : replacePlaces(frame, (place) => {
+          const { file, line } = sourceAt(place);
           return describePlace(file, line);
         });
   return text.replace(/\n +at .*/g, describe);
@@ -227,7 +306,7 @@ export function messageOfError(error: Error): string {
 }
 
 export function partsOfError(error: Error, toHost: (file: string) => string): ErrorParts {
-  const stack = mapFiles(String(error.stack), toHost);
+  const stack = withHostPaths(String(error.stack), toHost);
   const message = messageOfError(error);
   const ofCause = error.cause instanceof Error ? messageOfError(error.cause) : message;
   const cause = ofCause === message ? '' : `: ${ofCause}`;
@@ -245,7 +324,6 @@ export function withPlace(error: Error, { message: plain, stack, place }: ErrorP
   return Object.create(error, { ...inherited, message: { value: message }, stack: { value: stack } }) as Error;
 }
 
-const unchanged = (text: string): string => text;
 const isInPackage = (file: string): boolean => file.includes('/node_modules/');
 
 /** Returns the program's innermost source line in a `currentStack` result, such as `src/server.ts:12`. */
@@ -269,7 +347,7 @@ export function locateOwnError(stack: string): string | undefined {
 }
 
 /** Returns the innermost frame in the user's own code, falling back to the innermost one in a dependency. */
-function findCaller(stack: string, toOriginal = mapStack): Frame | undefined {
+function findCaller(stack: string, toOriginal = toOriginalPlace): Frame | undefined {
   const frames = programFrames(stack, toOriginal);
   return frames.find(isOwnFrame) ?? frames[0];
 }
@@ -279,9 +357,8 @@ function isOwnFrame(frame: Frame): boolean {
   return !isInPackage(isBundle(frame.file) ? sourceOfFrame(frame).file : frame.file);
 }
 
-function sourceOfFrame({ text, toOriginal }: Frame): SourcePlace {
-  const [, file, line, column] = FIRST_PLACE.exec(toOriginal(text))!;
-  return sourceAt(file!, line!, column!);
+function sourceOfFrame(frame: Frame): SourcePlace {
+  return sourceAt(frame.toOriginal(frame));
 }
 
 /** Returns a key that is equal for all stack traces with the same program frames. */
@@ -314,17 +391,16 @@ export function packageOf(file: string): string | undefined {
   return /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)\//.exec(file)?.[1];
 }
 
-interface Frame {
-  readonly file: string;
+interface Frame extends Place {
   readonly text: string;
-  readonly toOriginal: typeof mapStack;
+  readonly toOriginal: typeof toOriginalPlace;
 }
 
 /** Returns the frames in the program's modules, leaving out Node.js and barksim. */
-function programFrames(stack: string, toOriginal = mapStack): Frame[] {
+function programFrames(stack: string, toOriginal = toOriginalPlace): Frame[] {
   return stack.split('\n').flatMap((text) => {
-    const [, file] = FIRST_PLACE.exec(text) ?? [];
-    return file !== undefined && mapsByFile.has(file) ? [{ file, text, toOriginal }] : [];
+    const [place] = findPlaces(text);
+    return place === undefined ? [] : [{ ...place, text, toOriginal }];
   });
 }
 
@@ -357,7 +433,7 @@ type DebuggerPosition = readonly [
 /** Maps inspector positions to `file:line` strings. The fuzzer uses this to report where a thread is hanging. */
 function placesOf(positions: readonly DebuggerPosition[]): (string | null)[] {
   return positions.map(([url, { lineNumber, columnNumber = 0 }]) => {
-    const file = url.startsWith('file:') ? fileURLToPath(url) : url;
+    const file = fileOfName(url);
     if (!mapsByFile.has(file)) return null;
     return describePlace(file, locateOriginal(file, { line: lineNumber, column: columnNumber }).line + 1);
   });

@@ -202,12 +202,12 @@ export const MODULES: Readonly<Record<string, Classification>> = {
   util: {
     passed: `
       MIMEParams MIMEType TextDecoder TextEncoder _errnoException _exceptionWithHostPort _extend aborted callbackify
-      convertProcessSignalToExitCode debug debuglog deprecate diff format formatWithOptions getCallSite getCallSites
+      convertProcessSignalToExitCode debug debuglog deprecate diff format formatWithOptions getCallSite
       getSystemErrorMap getSystemErrorMessage getSystemErrorName inherits inspect isArray isBoolean isBuffer isDate
       isDeepStrictEqual isError isFunction isNull isNullOrUndefined isNumber isObject isPartialDeepStrictEqual
       isPrimitive isRegExp isString isSymbol isUndefined markPromiseAsHandled parseEnv promisify
       stripVTControlCharacters toUSVString transferableAbortController transferableAbortSignal types`,
-    simulated: 'parseArgs styleText',
+    simulated: 'getCallSites parseArgs styleText',
     refused: 'debounce log setTraceSigInt throttle',
   },
   'util/types': {

@@ -31,7 +31,7 @@ import type { Inside } from '../inside.ts';
 import { OwnChanges } from '../isolation/own-changes.ts';
 import { endsSoon, handleFatalError, runTicksAndReactions } from '../node-internals/ticks.ts';
 import { HIDDEN_SETTINGS } from '../paths/visibility.ts';
-import { currentStack, inOneLine, mapFiles, partsOfError, placeInStack, withPlace } from '../source-positions.ts';
+import { currentStack, inOneLine, partsOfError, placeInStack, withHostPaths, withPlace } from '../source-positions.ts';
 import { TcpStack } from '../tcp/tcp-stack.ts';
 import { UdpStack } from '../udp/udp-stack.ts';
 import { BusyLoops } from './busy-loops.ts';
@@ -426,7 +426,7 @@ export class Guest {
     // Code that catches ProcessEnded would not have run in Node.js.
     if (this.isDead) return;
     if (!isDetail) this.listener.beforeEffect?.();
-    const text = mapFiles(stripVTControlCharacters(output), (file) => this.project.toHost(file));
+    const text = withHostPaths(stripVTControlCharacters(output), (file) => this.project.toHost(file));
     this.probe.searchForSecrets(text);
     // A real server's proxy process only relays that server's output, so its source lines aren't useful.
     this.noteAt(

@@ -343,12 +343,14 @@ export class ModuleLoader {
     // Tracing libraries load a wrapper alongside the original file, using the same path plus a query string.
     const isOtherText = target.suffix !== '' && target.source !== undefined && !isTypeScript(real);
     const name = isOtherText ? real + target.suffix : real;
-    const { instantiate, named, checks, importCount } = compileModule(name, source, format, {
-      isRequired,
-      isTranspiled: this.#files.isTranspiled(target.file, source),
-      omitsMetadata: this.#files.omitsMetadata,
-      replace: options.replacements?.[real],
-    });
+    const { instantiate, named, checks, importCount } = withPathInErrors(real, target.file, () =>
+      compileModule(name, source, format, {
+        isRequired,
+        isTranspiled: this.#files.isTranspiled(target.file, source),
+        omitsMetadata: this.#files.omitsMetadata,
+        replace: options.replacements?.[real],
+      }),
+    );
     followBuildMap(real);
     probe.countWork(EVENTS_PER_MODULE + source.length / CHARACTERS_PER_EVENT);
     for (const name of checks) probe.declareCheck(name);
@@ -356,6 +358,18 @@ export class ModuleLoader {
     const importDynamically = (specifier: unknown): Promise<Namespace> =>
       this.#import({ specifier: String(specifier), importer: target });
     return { run: instantiate(importDynamically, createFunctionConstructor(importDynamically)), importCount };
+  }
+}
+
+/** Calls `compile`. Its errors name the file by its simulated path, because the program can catch them. */
+function withPathInErrors<Result>(real: string, simulated: string, compile: () => Result): Result {
+  try {
+    return compile();
+  } catch (error) {
+    if (error instanceof Error)
+      for (const key of ['stack', 'message'] as const)
+        error[key] = String(error[key]).replaceAll(real, () => simulated);
+    throw error;
   }
 }
 

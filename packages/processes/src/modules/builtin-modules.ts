@@ -30,6 +30,7 @@ import {
 } from '../confinement/modules.ts';
 import { checkType } from '../errors/argument-errors.ts';
 import { notSimulated } from '../errors/not-simulated.ts';
+import { getCallSites } from '../globals/stack-traces.ts';
 import { TIMER_FUNCTIONS } from '../globals/timer-functions.ts';
 import type { GuestOptions } from '../guest/guest-options.ts';
 import type { Guest } from '../guest/guest.ts';
@@ -167,10 +168,11 @@ function createUrl(): object {
   return copyModule(url, Object.fromEntries(names.map((name) => [name, forPosix(name)])));
 }
 
-/** Creates a `node:util` that doesn't read the real process's arguments or terminal. */
+/** Creates a `node:util` that doesn't read the real process's arguments, terminal or paths. */
 function createUtil(guest: Guest): object {
   const { process } = guest;
   return copyModule(util, {
+    getCallSites,
     parseArgs: (config?: util.ParseArgsConfig) =>
       util.parseArgs({ ...config, args: config?.args ?? process.argv.slice(2) }),
     styleText: (format: unknown, text: string, options?: { validateStream?: boolean }) =>
