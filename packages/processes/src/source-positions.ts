@@ -10,6 +10,7 @@ import { projectDirectory } from './current-project.ts';
 import { memoize } from './memoize.ts';
 import { isOfPromiseHooks } from './node-internals/ticks.ts';
 import { toProjectPath } from './paths/build-overlay.ts';
+import { toSimulatedPath } from './paths/paths.ts';
 
 /** Each loaded file's source maps, starting with the one for the code that runs. Empty if it wasn't transformed. */
 const mapsByFile = new Map<string, readonly SourceMapPayload[]>();
@@ -251,7 +252,7 @@ export function lineOfCall(call: NodeJS.CallSite): number {
 
 export function placeOfCall(call: NodeJS.CallSite): SourcePlace {
   const { file, line } = sourceOfCall(call);
-  return { file: nameFile(file).replaceAll(path.sep, '/'), line };
+  return { file: nameFile(file), line };
 }
 
 function sourceOfCall(call: NodeJS.CallSite): SourcePlace {
@@ -324,7 +325,7 @@ export function withPlace(error: Error, { message: plain, stack, place }: ErrorP
   return Object.create(error, { ...inherited, message: { value: message }, stack: { value: stack } }) as Error;
 }
 
-const isInPackage = (file: string): boolean => file.includes('/node_modules/');
+export const isInPackage = (file: string): boolean => toSimulatedPath(file).includes('/node_modules/');
 
 /** Returns the program's innermost source line in a `currentStack` result, such as `src/server.ts:12`. */
 export function locateCaller(stack: string): string | undefined {
@@ -364,7 +365,7 @@ function sourceOfFrame(frame: Frame): SourcePlace {
 /** Returns a key that is equal for all stack traces with the same program frames. */
 export function identifyCaller(stack: string): string {
   return programFrames(stack)
-    .map(({ text }) => text.slice(text.lastIndexOf('/')))
+    .map(({ text }) => text.slice(text.lastIndexOf(path.sep)))
     .join();
 }
 
@@ -388,7 +389,7 @@ export function findCallingPackage(stack: string): string | undefined {
 }
 
 export function packageOf(file: string): string | undefined {
-  return /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)\//.exec(file)?.[1];
+  return /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)\//.exec(toSimulatedPath(file))?.[1];
 }
 
 interface Frame extends Place {
@@ -420,8 +421,9 @@ function describePlace(file: string, line: number | string): string {
 }
 
 function nameFile(file: string): string {
+  const name = toSimulatedPath(path.relative(projectDirectory(), toProjectPath(file)));
   // pnpm's paths are very long, so start at the package name.
-  return path.relative(projectDirectory(), toProjectPath(file)).replace(/^.*\/\.pnpm\/.*\/node_modules\//, '');
+  return name.replace(/^.*\/\.pnpm\/.*\/node_modules\//, '');
 }
 
 /** A position as reported by the inspector. Line numbers start at 0. */

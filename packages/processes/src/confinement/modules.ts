@@ -38,7 +38,7 @@ const PATH = `
 /** Adds the `Sync` variant of each function name in the list. */
 const withSync = (list: string): string => list.replace(/\S+/g, '$& $&Sync');
 
-const FILE_CALLS = `
+export const FILE_CALLS = `
   access chmod chown copyFile glob lchmod lchown link lstat lutimes mkdir mkdtemp mkdtempDisposable open readdir
   readlink realpath rename rm rmdir stat statfs symlink truncate unlink utimes appendFile readFile writeFile`;
 

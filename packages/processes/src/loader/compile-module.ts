@@ -15,7 +15,7 @@ import { compileBlockingCalls, PAUSES_NAME } from '../instrumentation/blocking-c
 import { addLoopCounters, CHECK_LOOP } from '../instrumentation/loop-counters.ts';
 import { findNamedObjects } from '../isolation/own-changes.ts';
 import type { SharedObject } from '../isolation/shared-object.ts';
-import { registerSource } from '../source-positions.ts';
+import { isInPackage, registerSource } from '../source-positions.ts';
 import { PAUSES } from '../threads/pauses.ts';
 import { cacheBcryptRounds, RUN_ROUNDS, runRounds } from './bcrypt-rounds.ts';
 import { compileTypeScript } from './compile-typescript.ts';
@@ -90,7 +90,7 @@ export function compileModule(
   { isRequired = false, isTranspiled = false, omitsMetadata = false, replace }: CompileOptions = {},
 ): CompiledModule {
   const isDebugged = areSourceMapsKept || inspector.url() !== undefined;
-  const isCounted = isCounting() && !file.includes('/node_modules/');
+  const isCounted = isCounting() && !isInPackage(file);
   const variant = { format, isRequired, isTranspiled, omitsMetadata, isDebugged, isCounted };
   const key = `${file} ${Object.values(variant).join()} ${JSON.stringify(replace)}`;
   return compiled.get(key, source, () => {
@@ -185,7 +185,7 @@ function compile(file: string, text: string, variant: Variant): CompiledModule {
   const { head, source, withLoopCounters, checks } = rewritten;
   maps.unshift(...rewritten.maps);
   const locate = isCounted ? outsideOfGuests(() => locatorOf(file, text, maps)) : undefined;
-  const hasStops = tracksStops() && !file.includes('/node_modules/');
+  const hasStops = tracksStops() && !isInPackage(file);
   registerSource(file, maps);
   const hasRounds = source.includes(RUN_ROUNDS);
   const build = (body: string): CompiledModule['instantiate'] => {

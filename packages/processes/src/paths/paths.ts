@@ -28,7 +28,7 @@ export function toHostPath(file: string, host = path): string {
 
 /** Converts a string, URL or buffer to a simulated path. */
 export function textOf(name: PathLike | Uint8Array): string {
-  if (name instanceof URL) return toSimulatedPath(fileURLToPath(name));
+  if (name instanceof URL) return fileURLToPath(name, { windows: false });
   return toSimulatedPath(typeof name === 'string' ? name : Buffer.from(name as Uint8Array).toString());
 }
 
