@@ -1,13 +1,15 @@
 /** A simulated process cannot reach the real disk, network or clock by accident. */
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
 import { callFromEventLoop, runSeed, type Scenario } from '@barksim/sim-core';
 import { skipForMissing, SLOW } from '../../../../testing/test-kit.ts';
+import { posixFunctionsOf } from '../../src/modules/fs/windows-paths.ts';
 import { toHostPath, toSimulatedPath } from '../../src/paths/paths.ts';
-import { runPrograms, scenarioOf } from '../support/run-programs.ts';
+import { runPrograms, scenarioOf, writeFiles } from '../support/run-programs.ts';
 import { ATTACKS, programOf } from './attacks.ts';
 
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-attacks-'));
@@ -152,4 +154,44 @@ it('converts paths on a Windows host', () => {
     './a',
   ]);
   expect(toSimulatedPath(String.raw`data\a`, path.posix)).toBe(String.raw`data\a`);
+});
+
+it("keeps Node's Windows rules away from file URLs and realpath", () => {
+  const realpathSync = Object.assign(() => String.raw`\app`, { native: (name: unknown) => name });
+  const module = { realpathSync, rename: (...names: unknown[]) => names };
+  const replaced = posixFunctionsOf(module, path.win32) as Record<keyof typeof module, Function>;
+  expect(replaced.rename(new URL('file:///app/a%20b'), 'c')).toEqual(['/app/a b', 'c']);
+  expect(replaced.realpathSync(new URL('file:///app'))).toBe('/app');
+  expect(posixFunctionsOf(module, path.posix)).toEqual({});
+});
+
+/** The modules that `observe-host.mjs` loads. */
+const OBSERVED_FILES = {
+  'package.json': '{}',
+  'typed.ts': `interface Unused {\n  name: string;\n}\nexport const stack = (): unknown => new Error().stack;`,
+  'lib/common.cjs': `exports.paths = module.paths;
+    exports.stack = new Function('return () => import("a"), new Error().stack');`,
+  'lib/invalid.mjs': 'export {',
+  'lib/invalid.cjs': 'exports.a = {',
+  'lib/invalid.json': '{',
+  'lib/async.mjs': 'await 0; export {};',
+};
+
+/** Returns what a process observes in a project in `name`, which is reached through a link if `link` is given. */
+function observeHost(name: string, env: NodeJS.ProcessEnv, link?: string): Record<string, unknown> {
+  const main = fs.readFileSync(path.join(import.meta.dirname, 'observe-host.mjs'));
+  const files = Object.entries({ ...OBSERVED_FILES, 'main.mjs': main });
+  const cwd = writeFiles(Object.fromEntries(files.map(([file, text]) => [path.join(name, file), text])));
+  if (link !== undefined) fs.symlinkSync(path.join(cwd, name), path.join(cwd, link), 'junction');
+  const args = [path.join(import.meta.dirname, 'run-files.mjs'), path.join(link ?? name, 'main.mjs')];
+  const stdout = execFileSync(process.execPath, args, { cwd, env: { ...process.env, ...env }, encoding: 'utf8' });
+  return JSON.parse(Buffer.from(JSON.parse(stdout)[0], 'hex').toString());
+}
+
+it('a process observes the same in any folder, locale and time zone', SLOW, () => {
+  const ordinary = observeHost('shop', { LC_ALL: 'en_US.UTF-8', TZ: 'UTC' });
+  expect(JSON.stringify(ordinary)).not.toContain(pathToFileURL(path.join(import.meta.dirname, '../..')).href);
+  expect(ordinary['typedStack']).toContain('(/app/typed.ts:4:37)');
+  const awkward = observeHost('Shöp (copy) at 10%', { LC_ALL: 'tr_TR.UTF-8', TZ: 'Asia/Kolkata' }, 'my link');
+  expect(awkward).toEqual(ordinary);
 });
