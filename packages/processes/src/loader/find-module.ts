@@ -27,12 +27,17 @@ const RULES: NapiResolveOptions = {
   },
 };
 
+/** Returns the conditions that Node.js matches in a package's `exports` and `imports`. */
+export function conditionsOf(by: 'import' | 'require'): string[] {
+  return ['node', by, 'module-sync', 'node-addons'];
+}
+
 function createResolvers(rules: NapiResolveOptions): Record<'import' | 'require' | 'browser', ResolverFactory> {
   const create = (own: NapiResolveOptions): ResolverFactory => new ResolverFactory({ ...rules, ...own });
   return {
-    import: create({ conditionNames: ['node', 'import'] }),
+    import: create({ conditionNames: conditionsOf('import') }),
     // The extensions that Node.js tries come first.
-    require: create({ conditionNames: ['node', 'require'], extensions: ['.js', '.json', ...EXTENSIONS] }),
+    require: create({ conditionNames: conditionsOf('require'), extensions: ['.js', '.json', ...EXTENSIONS] }),
     browser: create({ conditionNames: ['browser', 'import'], mainFields: ['browser', 'module', 'main'] }),
   };
 }

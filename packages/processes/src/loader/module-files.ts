@@ -14,7 +14,7 @@ import { noteInput } from '../paths/real-inputs.ts';
 import type { ModuleFormat } from './compile-module.ts';
 import { isTypeScript } from './find-module.ts';
 import { formatOf, packageTypeOf } from './module-format.ts';
-import { resolveModule, type ResolvedBy } from './resolve-module.ts';
+import { isFoundOnlyByNode, resolveModule, type ResolvedBy } from './resolve-module.ts';
 
 const PATH = /^(?:\.\.?(?:\/|$)|\/)/;
 const ENDINGS = ['', '.js', '.json', '.ts', '/index.js', '/index.json', '/index.ts'];
@@ -87,12 +87,22 @@ export class ModuleFiles {
     const file = this.#find(toHostPackage(request.replace(DIRECTORY_END, '$&/')), importer, by);
     if (file !== undefined && by === 'import') this.#checkExactName(request, importer, file);
     if (file !== undefined) return file;
-    const isOutside = path.isAbsolute(request) && !this.#guest.project.covers(path.dirname(request));
-    const reason = isOutside ? ': a simulated process cannot see real files outside its project' : '';
+    const reason = this.#explainMissing(request, importer, by);
     // An entry file has no importer, so it is resolved relative to itself.
     const origin = specifier === importer ? '' : ` imported from ${importer}`;
     const error = new Error(`Cannot find module '${specifier}'${origin}${reason}`);
     throw Object.assign(error, { code: by === 'import' ? 'ERR_MODULE_NOT_FOUND' : 'MODULE_NOT_FOUND' });
+  }
+
+  /** Returns the end of the error message if the module is only missing in the simulation, or an empty string. */
+  #explainMissing(request: string, importer: string, by: ResolvedBy): string {
+    const { project } = this.#guest;
+    if (path.isAbsolute(request))
+      return project.covers(path.dirname(request))
+        ? ''
+        : ': a simulated process cannot see real files outside its project';
+    const isOurFault = by === 'require' && isFoundOnlyByNode(request, project.toSearchPath(project.toHost(importer)));
+    return isOurFault ? ': Node.js can find it, so this is a defect in barksim and not in your program' : '';
   }
 
   /** Node.js requires the full file name in an import. TypeScript loaders don't, even in JavaScript files. */

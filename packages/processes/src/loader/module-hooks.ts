@@ -8,7 +8,7 @@
  */
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { codedError } from '../errors/argument-errors.ts';
-import { isTypeScript } from './find-module.ts';
+import { conditionsOf, isTypeScript } from './find-module.ts';
 import { chainHooks, type HookResult, type Hooks, type Step } from './hook-chain.ts';
 import type { ResolvedBy } from './resolve-module.ts';
 
@@ -132,7 +132,7 @@ export function toTarget({ url, format }: HookResult): Target {
 }
 
 function contextOf(by: ResolvedBy, details: object): Record<string, unknown> {
-  return { conditions: ['node', by, 'module-sync', 'node-addons'], importAttributes: {}, ...details };
+  return { conditions: conditionsOf(by), importAttributes: {}, ...details };
 }
 
 /**

@@ -333,3 +333,65 @@ it('rejects unsupported Node.js options by name', () => {
     'the Node.js option --inspect is not available',
   );
 });
+
+/** Each package has all of these files, and each file exports its own name. */
+const PACKAGE_FILES = ['index.js', 'a.js', 'b.js', 'sync.mjs', 'lib/index.js', 'lib/a.js', 'lib/private/a.js'];
+
+const MANIFESTS: Readonly<Record<string, object>> = {
+  empty: {},
+  main: { main: 'a.js' },
+  'main-without-extension': { main: './a' },
+  'main-folder': { main: 'lib' },
+  'main-missing': { main: 'missing.js' },
+  'bundler-fields': { main: 'a.js', module: 'b.js', browser: 'b.js' },
+  'exports-string': { main: 'b.js', exports: './a.js' },
+  'exports-missing': { exports: './missing.js' },
+  'exports-outside': { exports: '../main/a.js' },
+  'exports-fallbacks': { exports: [{ worker: './b.js' }, './a.js'] },
+  'import-and-require': { exports: { import: './a.js', require: './b.js' } },
+  'only-import': { exports: { import: './a.js' } },
+  'only-require': { exports: { require: './a.js' } },
+  'module-sync': { exports: { 'module-sync': './sync.mjs', default: './b.js' } },
+  'only-module-sync': { exports: { import: './a.js', 'module-sync': './sync.mjs' } },
+  'node-addons': { exports: { 'node-addons': './a.js', default: './b.js' } },
+  'other-conditions': { exports: { types: './b.js', browser: './b.js', module: './b.js', default: './a.js' } },
+  'default-first': { exports: { default: './a.js', node: './b.js' } },
+  nested: { exports: { '.': { node: { import: './a.js' }, default: './b.js' } } },
+  subpaths: { exports: { './a.js': './b.js', './lib/a.js': { require: './a.js' } } },
+  patterns: { exports: { './*': './lib/*', './private/*': null, './lib/*.js': './*.js' } },
+  imports: { imports: { '#own': { 'module-sync': './sync.mjs', default: './b.js' } } },
+  'imports-package': { imports: { '#own': 'main' } },
+};
+
+it('resolves each shape of package.json like Node.js', () => {
+  const subpaths = ['', '/a.js', '/lib/a.js', '/private/a.js'];
+  const probe = (name: string): string => `
+    import { createRequire } from 'node:module';
+    for (const request of ${JSON.stringify(['#own', ...subpaths.map((subpath) => name + subpath)])}) {
+      const imported = await import(request).then((module) => module.default, () => 'fails');
+      let required = 'fails';
+      try { required = createRequire(import.meta.url)(request); } catch {}
+      console.log('${name}', request, imported, required.default ?? required);
+    }`;
+  const packages = Object.entries(MANIFESTS).flatMap(([name, manifest]) => [
+    [`node_modules/${name}/package.json`, JSON.stringify(manifest)],
+    [`node_modules/${name}/probe.mjs`, probe(name)],
+    ...PACKAGE_FILES.map((file) => [
+      `node_modules/${name}/${file}`,
+      `${file.endsWith('.mjs') ? 'export default' : 'module.exports ='} '${name}/${file}';`,
+    ]),
+  ]);
+  const main = Object.keys(MANIFESTS).map((name) => `await import('./node_modules/${name}/probe.mjs');`);
+  return expectLikeNode({ 'main.mjs': main.join('\n'), ...Object.fromEntries(packages) });
+});
+
+it('takes the blame for a module that only Node.js can find', async () => {
+  const program = writeProject({
+    'main.cjs': `for (const name of ['./addon', './absent']) try { require(name); } catch (e) { console.log(e.message); }`,
+    'addon.node': '',
+  });
+  expect(await simulate(program)).toEqual([
+    expect.stringMatching(/^Cannot find module '.\/addon' .*: Node.js can find it, so this is a defect in barksim/),
+    "Cannot find module './absent' imported from /app/main.cjs",
+  ]);
+});
