@@ -1,7 +1,7 @@
 /** Converts the user's options for a program into the runtime options for its process. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { checkName, ContractError } from '@barksim/sim-core';
+import { checkName, ContractError, ScenarioError } from '@barksim/sim-core';
 import { withoutGuards } from '@barksim/sim-core/internal';
 import * as s from '@barksim/sim-core/schema';
 import { builtinName } from './confinement/modules.ts';
@@ -129,9 +129,14 @@ export const PROGRAM_OPTIONS: s.Entries<ProgramOptions> = {
 /** The variables that every process gets. Keep this short: env files can't override variables that are already set. */
 const DEFAULT_ENVIRONMENT: Environment = { HOME: WORKING_DIRECTORY, PATH: '/usr/bin:/bin' };
 
-/** Throws ScenarioError if this Node.js version can't run simulated processes. */
+/** Throws ScenarioError if this Node.js version or installation can't run simulated processes. */
 export function checkRuntime(): void {
   withoutGuards(() => checkNodeVersion());
+  if (process.versions['pnp'] !== undefined)
+    throw new ScenarioError(
+      "simulated processes can't run under Yarn's Plug'n'Play: " +
+        'add `nodeLinker: node-modules` to .yarnrc.yml, and run `yarn install`',
+    );
   checkPrivateParts();
 }
 

@@ -5,7 +5,7 @@ import path from 'node:path';
 import vm from 'node:vm';
 import { defineScenario, program } from '@barksim/authoring';
 import { callFromEventLoop, runSeed } from '@barksim/sim-core';
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { SLOW, workingDirectory, writeProject } from '../../../testing/test-kit.ts';
 import { nodeProcess, type NodeProcess } from '../src/index.ts';
 
@@ -132,4 +132,11 @@ it('rejects a scenario that has a process only for some settings, because it wou
   });
   isDefined = true;
   expect(() => runSeed(mixed, '1')).toThrow('`nodes` returns a nodeProcess() in some runs but not others');
+});
+
+it("refuses to run under Yarn's Plug'n'Play, and says how to turn it off", () => {
+  write('src/server.js', '');
+  process.versions['pnp'] = '3';
+  onTestFinished(() => void delete process.versions['pnp']);
+  expect(() => scenario(nodeProcess, './src/server.js')).toThrow('add `nodeLinker: node-modules` to .yarnrc.yml');
 });
