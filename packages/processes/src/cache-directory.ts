@@ -10,10 +10,26 @@ const FOLDERS = ['servers', 'profiles', 'modules'] as const;
 /** Returns the path of a cache subdirectory. `builds` is exempt from the size limit, as `cachedBuild` cleans it up. */
 export function findCache(folder: (typeof FOLDERS)[number] | 'builds'): string {
   const { BARKSIM_CACHE, XDG_CACHE_HOME } = process.env;
-  return path.resolve(
-    BARKSIM_CACHE || path.join(XDG_CACHE_HOME || path.join(os.homedir(), '.cache'), 'barksim'),
-    folder,
-  );
+  if (BARKSIM_CACHE) return path.resolve(BARKSIM_CACHE, folder);
+  if (XDG_CACHE_HOME) return path.resolve(XDG_CACHE_HOME, 'barksim', folder);
+  const home = findHome();
+  return path.resolve(home === undefined ? openTemporaryCache() : path.join(home, '.cache', 'barksim'), folder);
+}
+
+/** Returns the user's home directory. A container's user often has none. */
+export function findHome(): string | undefined {
+  const home = ignoringErrors(() => os.homedir());
+  return home !== undefined && fs.existsSync(home) ? home : undefined;
+}
+
+/** Returns the cache of a user without a home directory. Real servers and builds can't run without a cache. */
+function openTemporaryCache(): string {
+  // Windows doesn't have uids.
+  const user = process.getuid?.() ?? 0;
+  const directory = path.join(os.tmpdir(), `barksim-cache-${user}`);
+  ignoringErrors(() => fs.mkdirSync(directory, { mode: 0o700 }));
+  // Another user may have taken the name to plant files. Nothing can be read or written below the null device.
+  return ignoringErrors(() => fs.lstatSync(directory).uid) === user ? directory : os.devNull;
 }
 
 /** Whether the file is in one of the cache's subdirectories. The top level may contain unrelated files. */

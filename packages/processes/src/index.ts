@@ -84,4 +84,12 @@ export { keepSourceMaps } from './loader/compile-module.ts';
 export { trackStops } from './loader/stopping-modules.ts';
 export { adviseErrorListener, emitterOfError } from './node-internals/error-events.ts';
 export { isOfPromiseHooks, isOfWritableStreams } from './node-internals/ticks.ts';
-export { digestOf, findCache, ignoringErrors, markUsed, removeLeastUsed, storeInCache } from './cache-directory.ts';
+export {
+  digestOf,
+  findCache,
+  findHome,
+  ignoringErrors,
+  markUsed,
+  removeLeastUsed,
+  storeInCache,
+} from './cache-directory.ts';

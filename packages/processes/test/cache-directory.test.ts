@@ -1,9 +1,10 @@
-/** Tests the cache's size limit, using sparse files that take up no space. */
+/** Tests the cache's location, and its size limit with sparse files that take up no space. */
 import fs from 'node:fs';
+import os from 'node:os';
 import path from 'node:path';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { temporaryFolder } from '../../../testing/test-kit.ts';
-import { markUsed, removeLeastUsed } from '../src/cache-directory.ts';
+import { findCache, markUsed, removeLeastUsed } from '../src/cache-directory.ts';
 
 const DIGEST = '0123456789abcdef';
 const OLD = `servers/old-${DIGEST}.image`;
@@ -48,4 +49,27 @@ it("keeps the newest file, the user's files, and a file that another process is 
   add(abandoned, 1, 1);
   removeLeastUsed(add(NEW, 2_000, 1));
   expect(existing(...others, unfinished, abandoned, NEW)).toEqual([...others, unfinished, NEW]);
+});
+
+describe('without a home directory', () => {
+  beforeEach(() => {
+    for (const name of ['BARKSIM_CACHE', 'XDG_CACHE_HOME']) vi.stubEnv(name, undefined);
+    vi.stubEnv('TMPDIR', cache);
+    vi.spyOn(os, 'homedir').mockImplementation(() => {
+      throw new Error('uv_os_homedir returned ENOENT');
+    });
+    return () => void vi.restoreAllMocks();
+  });
+
+  it('uses a private temporary folder', () => {
+    const folder = path.join(cache, `barksim-cache-${process.getuid!()}`);
+    expect(findCache('servers')).toBe(path.join(folder, 'servers'));
+    expect(fs.statSync(folder).mode & 0o777).toBe(0o700);
+  });
+
+  it("doesn't use that folder if it belongs to another user", () => {
+    const other = process.getuid!() + 1;
+    vi.spyOn(process, 'getuid').mockReturnValue(other);
+    expect(findCache('servers')).toBe('/dev/null/servers');
+  });
 });

@@ -1,8 +1,8 @@
 /** Finds a real server's executable on this machine. */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
+import { findHome } from '@barksim/processes';
 import { ScenarioError } from '@barksim/sim-core';
 import { isFile } from './project-files.ts';
 import { SERVER_USER } from './server-directory.ts';
@@ -96,7 +96,8 @@ export function installCommand({ apt, dnf, conda }: PackageNames): string {
 function condaFolders({ conda }: PackageNames, versions: readonly number[]): string[] {
   if (conda === undefined) return [];
   const names = [conda, ...versions.toReversed().map((version) => `${conda}-${version}`)];
-  const parents = [path.join(os.homedir(), CONDA_FOLDER), '/opt'];
+  const home = findHome();
+  const parents = home === undefined ? ['/opt'] : [path.join(home, CONDA_FOLDER), '/opt'];
   return parents.flatMap((parent) => names.map((name) => path.join(parent, name, 'bin')));
 }
 
