@@ -8,6 +8,7 @@ vi.resetModules();
 vi.doMock('../src/seeds/processor-time.ts', () => ({
   findSystemThread: () => 0,
   findSlowdown: () => 1,
+  followThread: () => () => 0,
   processorMillisOf: () => 0,
 }));
 vi.doMock('../src/seeds/innermost-calls.ts', () => ({

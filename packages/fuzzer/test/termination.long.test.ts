@@ -3,7 +3,7 @@ import { AsyncResource } from 'node:async_hooks';
 import { spawn } from 'node:child_process';
 import { callFromEventLoop, failureOf, runSeed } from '@barksim/sim-core';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { findSystemThread, processorMillisOf } from '../src/seeds/processor-time.ts';
+import { findSystemThread, followThread, processorMillisOf } from '../src/seeds/processor-time.ts';
 import { runStoppable } from '../src/seeds/stoppable.ts';
 import { shrinkFailure } from '../src/shrink/shrink-failure.ts';
 import { endless, tokenRing } from './support/token-ring.mjs';
@@ -30,4 +30,15 @@ it.runIf(process.platform === 'linux')("counts the CPU time of a thread's child 
   const child = spawn('/bin/sh', ['-c', '(while :; do :; done) & wait'], { detached: true });
   onTestFinished(() => void process.kill(-child.pid!, 'SIGKILL'));
   await vi.waitFor(() => expect(outside() - before).toBeGreaterThan(300), { timeout: 60_000, interval: 200 });
+});
+
+it("without /proc, a thread isn't charged for the CPU time of other threads", () => {
+  onTestFinished(() => void vi.restoreAllMocks());
+  const whole = vi.spyOn(process, 'cpuUsage').mockReturnValue({ user: 0, system: 0 });
+  vi.spyOn(process, 'threadCpuUsage').mockReturnValue({ user: 5_000, system: 2_000 });
+  const readTime = followThread(0, 100);
+  // Ten threads are busy during the first pause, and none during the second.
+  whole.mockReturnValue({ user: 1_000_000, system: 0 });
+  expect([readTime(), readTime()]).toEqual([100, 100]);
+  expect(processorMillisOf(0)).toBe(7);
 });

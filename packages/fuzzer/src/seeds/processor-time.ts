@@ -15,16 +15,33 @@ export function findSystemThread(): number {
   }
 }
 
-/** Returns the CPU time used by a thread from `findSystemThread`, or by the whole process if `thread` is 0. */
+/** Returns the CPU time used by a thread from `findSystemThread`, or by the current thread if `thread` is 0. */
 export function processorMillisOf(thread: number): number {
-  if (thread === 0) {
-    const { user, system } = process.cpuUsage();
-    return (user + system) / 1_000;
-  }
+  if (thread === 0) return toMillis(process.threadCpuUsage());
   const task = `/proc/self/task/${thread}`;
   // Skip `cutime` and `cstime`, which are shared by all threads.
   const [user = 0, system = 0] = readTicks(task);
   return (user + system + ticksOfChildren(task)) * MILLIS_PER_TICK;
+}
+
+/**
+ * Returns a function that reads another thread's CPU time, and must be called every `pauseMillis`. Without `/proc`, it
+ * reads the whole process's time, but counts no more than one thread can use.
+ */
+export function followThread(thread: number, pauseMillis: number): () => number {
+  if (thread !== 0) return () => processorMillisOf(thread);
+  let lastMillis = toMillis(process.cpuUsage());
+  let usedMillis = 0;
+  return () => {
+    const readMillis = toMillis(process.cpuUsage());
+    usedMillis += Math.min(readMillis - lastMillis, pauseMillis);
+    lastMillis = readMillis;
+    return usedMillis;
+  };
+}
+
+function toMillis({ user, system }: NodeJS.CpuUsage): number {
+  return (user + system) / 1_000;
 }
 
 /** Returns the factor by which other programs have slowed this thread down, or 1 if the system doesn't report it. */

@@ -4,7 +4,7 @@
  */
 import { threadId } from 'node:worker_threads';
 import type { Tinypool } from 'tinypool';
-import { findSystemThread, processorMillisOf } from './processor-time.ts';
+import { findSystemThread, followThread } from './processor-time.ts';
 import {
   describeStuckHandler,
   readingIntervalMillis,
@@ -106,10 +106,12 @@ function watchUntil(running: Promise<unknown>, watchdog: Watchdog, limitMillis: 
   const stuck = new Promise<{ readonly cause: TimeoutCause; readonly progress: number }>((resolve) => {
     let last = 0;
     let meter: TimeMeter | undefined;
+    let readTime: (() => number) | undefined;
     timer = setInterval(() => {
       const progress = Atomics.load(watchdog, PROGRESS);
       if (progress === 0) return;
-      const readMillis = processorMillisOf(Atomics.load(watchdog, SYSTEM_THREAD));
+      readTime ??= followThread(Atomics.load(watchdog, SYSTEM_THREAD), pauseMillis);
+      const readMillis = readTime();
       if (progress !== last) {
         last = progress;
         meter = new TimeMeter(limitMillis, readMillis);
