@@ -1,28 +1,16 @@
 #!/usr/bin/env node
 /** The `barksim` program. */
 import { Console } from 'node:console';
-import path from 'node:path';
 import { projectOfProcess } from '@barksim/project';
 import { findUserErrorLocation } from '@barksim/sim-core/built-in-sources';
 import { runCommandLine } from './command-line.ts';
 import { EXIT } from './exit-status.ts';
-import { createTerminal, printHarnessError } from './output/terminal.ts';
-
-/** Returns the command that the user should type to run barksim again. */
-function commandName(): string {
-  if (process.env['npm_lifecycle_event'] === 'barksim') return 'npm run -s barksim --';
-  if (process.env['npm_command'] === 'exec' && process.env['npm_config_user_agent']?.startsWith('pnpm/') === true)
-    return 'pnpm exec barksim';
-  const started = process.argv[1] ?? 'barksim';
-  if (path.basename(started) !== 'barksim') return `node ${path.relative(process.cwd(), started)}`;
-  // A project's `node_modules/.bin` isn't on the shell's PATH.
-  return path.basename(path.dirname(started)) === '.bin' ? 'npx barksim' : 'barksim';
-}
+import { createTerminal, findCommandName, printHarnessError } from './output/terminal.ts';
 
 // Simulated processes use UTC. Set it here, because worker threads inherit the time zone and can't change it.
 process.env['TZ'] = 'UTC';
 
-const terminal = createTerminal(process, process.env, commandName());
+const terminal = createTerminal(process, process.env, findCommandName(process.env, process.argv[1]));
 
 // By default Node.js would exit with 1, which looks like a violation.
 process.on('uncaughtException', (error) => {

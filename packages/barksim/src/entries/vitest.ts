@@ -3,7 +3,7 @@ import path from 'node:path';
 import { describe, test, type RunnerTestCase, type SuiteAPI, type TestAPI } from 'vitest';
 import { findLayout } from '@barksim/project';
 import { trapModules, type Scenario } from '@barksim/sim-core';
-import { quoted } from '../output/command-lines.ts';
+import { quoted, withVariable } from '../output/command-lines.ts';
 import { checkSeeds } from '../test-runners/check-seeds.ts';
 import { checkArguments, type SimulationOptions } from '../test-runners/options.ts';
 import { checkSavedFailure, savedFailuresOf } from '../test-runners/saved-failure.ts';
@@ -57,7 +57,7 @@ function simTestOf(add: TestAPI | TestAPI['only'], addGroup: SuiteAPI | SuiteAPI
     add(name, { timeout: 0 }, async ({ task, skip }) => {
       // Skip the seeds while a saved failure still reproduces, since they would only find the same bug again.
       if (!isFixed) skip('fix the saved failure first');
-      const howToRepeat = (seed: string): string => `BARKSIM_SEED=${quoted(seed)} ${commandOf(task, name)}`;
+      const howToRepeat = (seed: string): string => withVariable(commandOf(task, name), 'BARKSIM_SEED', seed);
       await checkSeeds({ scenario, options, howToRepeat });
     });
   };

@@ -2,6 +2,7 @@
  * The CLI's input and output streams. Results go to standard output and everything else to standard error. Private
  * values are masked in both.
  */
+import path from 'node:path';
 import { createPalette, printable, type Style } from '@barksim/debugger';
 import type { ConfiguredBy } from '@barksim/sim-core';
 import { maskPrivateValues } from '@barksim/wire';
@@ -103,4 +104,23 @@ function hasColor(stream: NodeJS.WriteStream, env: NodeJS.ProcessEnv): boolean {
 
 function isSet(value: string | undefined): boolean {
   return value !== undefined && value !== '';
+}
+
+/** How each package manager runs a project's own barksim, by its name in `npm_config_user_agent`. */
+const LOCAL_COMMANDS = new Map([
+  ['npm', 'npx barksim'],
+  ['pnpm', 'pnpm exec barksim'],
+  ['yarn', 'yarn barksim'],
+  ['bun', 'bunx barksim'],
+]);
+
+/** Returns the command that the user should type to run barksim again. `started` is the script that is running. */
+export function findCommandName(env: NodeJS.ProcessEnv, started = 'barksim'): string {
+  if (env['npm_lifecycle_event'] === 'barksim') return 'npm run -s barksim --';
+  const [manager = ''] = env['npm_config_user_agent']?.split('/') ?? [];
+  const local = LOCAL_COMMANDS.get(manager);
+  if (local !== undefined && started.split(path.sep).includes('node_modules')) return local;
+  if (path.basename(started) !== 'barksim') return `node ${path.relative(process.cwd(), started)}`;
+  // A project's `node_modules/.bin` isn't on the shell's PATH.
+  return path.basename(path.dirname(started)) === '.bin' ? 'npx barksim' : 'barksim';
 }
