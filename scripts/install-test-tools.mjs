@@ -3,7 +3,8 @@
  * `npm run install-test-tools`: installs the programs that some tests need. `--arm64` adds the tools for
  * `npm run test:arm64`. Exits with 3 if apt-get can't install one of them.
  *
- * MongoDB, Go and code-server come from conda-forge through micromamba. Failing to install those is only a warning.
+ * MongoDB, Go, code-server and actionlint come from conda-forge through micromamba. Failing to install those is only a
+ * warning.
  */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
@@ -15,6 +16,8 @@ import { findBrowser } from '../packages/view/test/support/find-browser.mjs';
 import { CODE_SERVER_PREFIX, findCodeServer } from '../packages/barksim/test/support/find-code-server.mjs';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the same
 import { findGo, GO_PREFIX } from '../testing/find-go.mjs';
+// oxlint-disable-next-line eslint/no-restricted-imports -- the same
+import { ACTIONLINT_PREFIX, findActionlint } from '../testing/actionlint.mjs';
 
 const POSTGRES_PROGRAMS = ['postgres', ...[15, 16, 17, 18].map((major) => `/usr/lib/postgresql/${major}/bin/postgres`)];
 
@@ -74,6 +77,12 @@ const CONDA_TOOLS = [
     package: 'code-server',
     prefix: CODE_SERVER_PREFIX,
     isPresent: () => findCodeServer() !== undefined,
+  },
+  {
+    name: 'actionlint',
+    package: 'actionlint',
+    prefix: ACTIONLINT_PREFIX,
+    isPresent: () => findActionlint() !== undefined,
   },
 ];
 

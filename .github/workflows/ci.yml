@@ -21,7 +21,7 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 26
-      # For MongoDB and the editor.
+      # For MongoDB, the editor and actionlint.
       - uses: mamba-org/setup-micromamba@v2
       - uses: actions/setup-go@v6
         with:

@@ -22,6 +22,8 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 26
+      # For MongoDB, the editor and actionlint.
+      - uses: mamba-org/setup-micromamba@v2
       - uses: actions/setup-go@v6
         with:
           go-version: '1.27'
