@@ -1,6 +1,7 @@
 # Runs a barksim campaign in eight pods and merges their results in a ninth. You need:
 #
-# - an image with your project and its dependencies in its working directory. Replace both `image` lines.
+# - an image with your project and its dependencies in its working directory, readable by user 1000. Replace both
+#   `image` lines.
 # - storage that many nodes can mount, and Kubernetes 1.29 or later.
 #
 #   kubectl apply -f kubernetes.yml
@@ -23,6 +24,8 @@ data:
   # Should match the pod's CPU count below. By default, barksim may start one thread for every core on the machine.
   WORKERS: '2'
   RESULTS: /results
+  # The pods' user may not be able to write to its home directory.
+  BARKSIM_CACHE: /tmp/barksim
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
@@ -42,14 +45,38 @@ spec:
   completionMode: Indexed
   completions: 8
   parallelism: 8
-  # An evicted shard is retried. A shard that keeps failing doesn't stop the others.
+  # A retried shard resumes from its saved progress. A shard that keeps failing doesn't stop the others.
   backoffLimitPerIndex: 2
+  # Let a terminating shard save its progress before its replacement starts.
+  podReplacementPolicy: Failed
+  podFailurePolicy:
+    rules:
+      # Evictions, preemptions and SIGTERM (143) don't use up retries.
+      - action: Ignore
+        onPodConditions: [{ type: DisruptionTarget, status: 'True' }]
+      - action: Ignore
+        onExitCodes: { operator: In, values: [143] }
+      # A retry can't change a violation (1) or an inconclusive result (4). The merge reports both.
+      - action: FailIndex
+        onExitCodes: { operator: In, values: [1, 4] }
   template:
     spec:
       restartPolicy: Never
+      automountServiceAccountToken: false
+      # Otherwise barksim would be process 1, which ignores signals until it has installed a handler.
+      shareProcessNamespace: true
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 1000
+        runAsGroup: 1000
+        fsGroup: 1000
+        seccompProfile: { type: RuntimeDefault }
       containers:
         - name: fuzz
           image: registry.example.com/my-project:my-commit
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities: { drop: [ALL] }
           envFrom:
             - configMapRef:
                 name: barksim
@@ -59,11 +86,9 @@ spec:
             - |
               # Indexes start at 0, and shards at 1.
               shard=$((JOB_COMPLETION_INDEX + 1))
-              npx --no barksim fuzz "$SCENARIO" --seeds "${CAMPAIGN}000000..${CAMPAIGN}999999" --time "$TIME" \
-                --shard "$shard/$SHARDS" --workers "$WORKERS" --out "$RESULTS/$CAMPAIGN/$shard"
-              status=$?
-              # Violations (1) and inconclusive shards (4) are reported by the merge, so don't retry them.
-              case $status in 1 | 4) exit 0 ;; *) exit $status ;; esac
+              # With `exec` and without npx, SIGTERM goes straight to barksim.
+              exec node_modules/.bin/barksim fuzz "$SCENARIO" --seeds "${CAMPAIGN}000000..${CAMPAIGN}999999" \
+                --time "$TIME" --shard "$shard/$SHARDS" --workers "$WORKERS" --out "$RESULTS/$CAMPAIGN/$shard"
           resources:
             requests:
               cpu: '2'
@@ -85,19 +110,38 @@ spec:
   # A Job can't wait for another Job, so resume this one yourself once the shards have finished.
   suspend: true
   backoffLimit: 0
+  podReplacementPolicy: Failed
+  podFailurePolicy:
+    rules:
+      - action: Ignore
+        onPodConditions: [{ type: DisruptionTarget, status: 'True' }]
+      - action: Ignore
+        onExitCodes: { operator: In, values: [143] }
   template:
     spec:
       restartPolicy: Never
+      automountServiceAccountToken: false
+      # Otherwise barksim would be process 1, which ignores signals until it has installed a handler.
+      shareProcessNamespace: true
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 1000
+        runAsGroup: 1000
+        fsGroup: 1000
+        seccompProfile: { type: RuntimeDefault }
       containers:
         - name: merge
           image: registry.example.com/my-project:my-commit
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities: { drop: [ALL] }
           envFrom:
             - configMapRef:
                 name: barksim
           command:
             - sh
             - -c
-            - npx --no barksim merge "$RESULTS/$CAMPAIGN"/*
+            - exec node_modules/.bin/barksim merge "$RESULTS/$CAMPAIGN"/*
           volumeMounts:
             - name: results
               mountPath: /results

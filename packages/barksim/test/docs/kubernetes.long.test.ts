@@ -8,6 +8,7 @@ import { PersistentVolumeClaim } from 'kubernetes-models/v1/PersistentVolumeClai
 import { describe, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { filesIn, workingDirectory } from '../../../../testing/test-kit.ts';
+import { EXIT } from '../../src/exit-status.ts';
 import { barksim } from '../support/run-barksim.ts';
 import { writeTinyProject } from '../support/tiny-project.ts';
 
@@ -49,6 +50,22 @@ describe('the manifest', () => {
       });
     }
   });
+
+  it.each([fuzz, merge])('runs $metadata.name as the `restricted` Pod Security profile requires', ({ spec }) => {
+    expect(spec.template.spec).toMatchObject({
+      securityContext: { runAsNonRoot: true, seccompProfile: { type: 'RuntimeDefault' } },
+      containers: [{ securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } } }],
+    });
+  });
+
+  it("doesn't count evictions as retries, and doesn't retry a verdict", () => {
+    expect(fuzz.spec.podReplacementPolicy).toBe('Failed');
+    expect(fuzz.spec.podFailurePolicy.rules).toMatchObject([
+      { action: 'Ignore', onPodConditions: [{ type: 'DisruptionTarget' }] },
+      { action: 'Ignore', onExitCodes: { values: [143] } },
+      { action: 'FailIndex', onExitCodes: { values: [EXIT.violation, EXIT.inconclusive] } },
+    ]);
+  });
 });
 
 describe("the Jobs' commands", () => {
@@ -66,13 +83,11 @@ describe("the Jobs' commands", () => {
     const [shell, flag, script] = command.map((word: string) => word.replace('999999', '000001'));
     const small = { SHARDS: '2', WORKERS: '1', RESULTS: at('results') };
     const env = { PATH: process.env['PATH'], ...config.data, ...small, ...variables };
-    const runWithNpx = (body: string) =>
-      spawnSync(shell, [flag, `npx() { ${body}; }\n${script}`], { cwd: workingDirectory(), env, encoding: 'utf8' });
-    // The script runs twice: to expand barksim's arguments, and then to handle its exit status.
-    const words = runWithNpx(`printf '%s\\n' "$@"`).stdout.trimEnd().split('\n');
-    expect(words.slice(0, 2)).toEqual(['--no', 'barksim']);
-    const { status, stdout, stderr } = await barksim(words.slice(2));
-    return { status: runWithNpx(`return ${status}`).status, output: stdout + stderr };
+    // The shell only expands barksim's arguments.
+    const printing = script.replace('exec node_modules/.bin/barksim ', `printf '%s\\n' `);
+    const words = spawnSync(shell, [flag, printing], { cwd: workingDirectory(), env, encoding: 'utf8' }).stdout;
+    const { status, stdout, stderr } = await barksim(words.trimEnd().split('\n'));
+    return { status, output: stdout + stderr };
   }
 
   const runIndex = (index: number) => runPod(fuzz, { JOB_COMPLETION_INDEX: String(index) });
@@ -87,9 +102,9 @@ describe("the Jobs' commands", () => {
     expect(await runPod(merge)).toMatchObject({ status: 0 });
   });
 
-  it('complete a shard that finds a violation, keep its file, and fail in the merge', async () => {
+  it('fail a shard that finds a violation, keep its file, and fail in the merge', async () => {
     writeProject("{ ...ticks, name: 'counter', build: (plan) => ticks.build(plan, 'skips') }");
-    for (const index of [0, 1]) expect(await runIndex(index)).toMatchObject({ status: 0 });
+    for (const index of [0, 1]) expect(await runIndex(index)).toMatchObject({ status: 1 });
     expect(await runPod(merge)).toEqual({ status: 1, output: expect.stringContaining('counts ticks') });
     expect(filesIn('results/1/1')).toContain('counter.seed-no-faults.json');
   });
