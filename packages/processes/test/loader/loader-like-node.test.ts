@@ -363,6 +363,7 @@ const MANIFESTS: Readonly<Record<string, object>> = {
   'imports-package': { imports: { '#own': 'main' } },
 };
 
+// oxlint-disable-next-line vitest/expect-expect -- `expectLikeNode` has the assertion
 it('resolves each shape of package.json like Node.js', () => {
   const subpaths = ['', '/a.js', '/lib/a.js', '/private/a.js'];
   const probe = (name: string): string => `
@@ -387,7 +388,8 @@ it('resolves each shape of package.json like Node.js', () => {
 
 it('takes the blame for a module that only Node.js can find', async () => {
   const program = writeProject({
-    'main.cjs': `for (const name of ['./addon', './absent']) try { require(name); } catch (e) { console.log(e.message); }`,
+    'main.cjs': `for (const name of ['./addon', './absent'])
+      try { require(name); } catch (error) { console.log(error.message); }`,
     'addon.node': '',
   });
   expect(await simulate(program)).toEqual([
