@@ -37,17 +37,21 @@ jobs:
           - tools
           - speed
           - tests-of-node
+          - templates
           - arm64
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
           node-version: 26
-      # MongoDB and code-server come from conda-forge.
+      # MongoDB, code-server, Kubernetes and act come from conda-forge.
       - uses: mamba-org/setup-micromamba@v2
       - uses: actions/setup-go@v6
         with:
           go-version: '1.27'
+      # Ubuntu doesn't let ordinary users set up a private network.
+      - if: matrix.job == 'templates'
+        run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: npm run -s nightly -- --minutes 180 ${{ matrix.job }}
       # To run a failure again, download its file and pass it to `barksim replay`.
       - uses: actions/upload-artifact@v7

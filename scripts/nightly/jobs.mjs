@@ -108,6 +108,20 @@ const ARM64 = need(
   `grep -x ID=debian /etc/os-release && ${INSTALL_TOOLS} -- --arm64`,
 );
 
+const NEW_NAMESPACES = 'unshare --map-root-user --net --pid --kill-child --mount-proc';
+const NAMESPACES = {
+  name: 'user namespaces and iproute2',
+  line: `${NEW_NAMESPACES} ip link set lo up`,
+};
+
+/** @type {(name: string, program: string, packages: string) => Need} Installs packages into `.barksim/NAME`. */
+const condaNeed = (name, program, packages) =>
+  need(
+    `${name} from conda-forge`,
+    `test -x .barksim/${name}/bin/${program}`,
+    `micromamba create --yes --channel conda-forge --prefix "$PWD/.barksim/${name}" ${packages}`,
+  );
+
 /** Returns Node's own tests. */
 function suiteOfNode() {
   const folder = `.barksim/node-${NODE_TESTS}`;
@@ -326,6 +340,21 @@ export function jobsOf(seed) {
           needs: [suite],
         }));
       },
+    },
+    {
+      name: 'templates',
+      steps: () => [
+        {
+          name: 'the Kubernetes manifest',
+          line: `PATH="$PWD/.barksim/kubernetes/bin:$PATH" ${NEW_NAMESPACES} node scripts/nightly/try-manifest.mjs`,
+          needs: [NAMESPACES, condaNeed('kubernetes', 'kubectl', 'etcd kubernetes-server kubernetes-client')],
+        },
+        {
+          name: 'the generated workflow',
+          line: 'PATH="$PWD/.barksim/act/bin:$PATH" node scripts/nightly/try-workflow.mjs',
+          needs: [TARBALL, condaNeed('act', 'act', 'act')],
+        },
+      ],
     },
     { name: 'arm64', steps: () => [{ name: 'an emulated machine', line: 'npm run -s test:arm64', needs: [ARM64] }] },
   ];
