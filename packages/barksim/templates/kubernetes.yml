@@ -51,11 +51,11 @@ spec:
   podReplacementPolicy: Failed
   podFailurePolicy:
     rules:
-      # Evictions, preemptions and SIGTERM (143) don't use up retries.
+      # Evictions, preemptions and SIGTERM (130 or 143) don't use up retries.
       - action: Ignore
         onPodConditions: [{ type: DisruptionTarget, status: 'True' }]
       - action: Ignore
-        onExitCodes: { operator: In, values: [143] }
+        onExitCodes: { operator: In, values: [130, 143] }
       # A retry can't change a violation (1) or an inconclusive result (4). The merge reports both.
       - action: FailIndex
         onExitCodes: { operator: In, values: [1, 4] }
@@ -116,7 +116,7 @@ spec:
       - action: Ignore
         onPodConditions: [{ type: DisruptionTarget, status: 'True' }]
       - action: Ignore
-        onExitCodes: { operator: In, values: [143] }
+        onExitCodes: { operator: In, values: [130, 143] }
   template:
     spec:
       restartPolicy: Never

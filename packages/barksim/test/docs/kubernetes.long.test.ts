@@ -62,7 +62,7 @@ describe('the manifest', () => {
     expect(fuzz.spec.podReplacementPolicy).toBe('Failed');
     expect(fuzz.spec.podFailurePolicy.rules).toMatchObject([
       { action: 'Ignore', onPodConditions: [{ type: 'DisruptionTarget' }] },
-      { action: 'Ignore', onExitCodes: { values: [143] } },
+      { action: 'Ignore', onExitCodes: { values: [130, 143] } },
       { action: 'FailIndex', onExitCodes: { values: [EXIT.violation, EXIT.inconclusive] } },
     ]);
   });
