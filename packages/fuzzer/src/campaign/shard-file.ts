@@ -48,7 +48,7 @@ import {
   type Checkpoint,
 } from './campaign-result.ts';
 
-/** What a shard runs. A checkpoint is only resumed if all of this is unchanged. */
+/** A shard's code, seeds and options. A checkpoint is only resumed if they are all unchanged. */
 export interface ShardIdentity {
   readonly shard: Shard;
   readonly campaign: CampaignIdentity;
