@@ -47,13 +47,14 @@ func Run(start func(Node)) {
 func Observe(expose func()) {
 	changes = make(chan struct{}, 1)
 	go func() {
-		ticks := time.Tick(time.Second)
 		for {
 			expose()
-			select {
-			case <-changes:
-			case <-ticks:
-			}
+			<-changes
+		}
+	}()
+	go func() {
+		for range time.Tick(time.Second) {
+			wakeObserver()
 		}
 	}()
 }

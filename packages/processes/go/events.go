@@ -12,6 +12,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"runtime/debug"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -27,7 +28,8 @@ var (
 	changes  chan struct{}   // Wakes up the goroutine that Observe starts.
 	syncs    []chan struct{} // One for each sync in progress, oldest first.
 
-	input     []byte
+	input, output []byte // Reused for each event and each effect.
+
 	hasEffect bool      // Whether the current event has led to an effect.
 	wakeup    time.Time // When the Go timer that barksim is waiting for is due.
 
@@ -42,7 +44,7 @@ func runsGoroutines() {}
 
 //go:wasmexport inbox
 func inbox(size int32) unsafe.Pointer {
-	input = make([]byte, size)
+	input = slices.Grow(input[:0], int(size))[:size]
 	return unsafe.Pointer(unsafe.SliceData(input))
 }
 
@@ -52,8 +54,7 @@ func step() {
 	isTimer := dispatch()
 	delay := waitUntilIdle()
 	isPolling := isTimer && !hasEffect
-	if !isPolling && changes != nil && len(changes) == 0 {
-		changes <- struct{}{}
+	if !isPolling && wakeObserver() {
 		delay = waitUntilIdle()
 	}
 	due := time.Now().Add(delay)
@@ -72,6 +73,16 @@ func step() {
 	emit("timer", field{"name", "wakeup"}, field{"afterMicros", int(micros)})
 }
 
+// wakeObserver returns false if there is no observer, or if it already has a change to look at.
+func wakeObserver() bool {
+	select {
+	case changes <- struct{}{}:
+		return true
+	default:
+		return false
+	}
+}
+
 // dispatch passes the event in the inbox to the goroutines. It reports whether the event is a timer.
 func dispatch() bool {
 	// Decoding JSON is slow, so the frequent events rely on the documented order of their fields.
@@ -81,7 +92,7 @@ func dispatch() bool {
 		start()
 	case "message":
 		from, message, _ := bytes.Cut(rest[len(`,"from":"`):len(rest)-1], []byte(`","message":`))
-		go func() { messages <- Message{string(from), message} }()
+		deliver(Message{string(from), bytes.Clone(message)})
 	case "synced":
 		close(syncs[0])
 		syncs = syncs[1:]
@@ -90,6 +101,15 @@ func dispatch() bool {
 		return true
 	}
 	return false
+}
+
+// deliver only needs a goroutine if no receiver is waiting.
+func deliver(message Message) {
+	select {
+	case messages <- message:
+	default:
+		go func() { messages <- message }()
+	}
 }
 
 func start() {
@@ -120,7 +140,9 @@ type field struct {
 func emitBytes(data unsafe.Pointer, size int32)
 
 func emit(effect string, fields ...field) {
-	text := append(make([]byte, 0, 256), `{"effect":"`+effect+`"`...)
+	// Take the buffer, because a value's MarshalJSON method may block.
+	text := append(append(append(output[:0], `{"effect":"`...), effect...), '"')
+	output = nil
 	for _, each := range fields {
 		text = append(append(append(text, `,"`...), each.name...), `":`...)
 		text = appendJSON(text, each.value)
@@ -128,6 +150,7 @@ func emit(effect string, fields ...field) {
 	text = append(text, '}')
 	hasEffect = true
 	emitBytes(unsafe.Pointer(unsafe.SliceData(text)), int32(len(text)))
+	output = text
 }
 
 func appendJSON(text []byte, value any) []byte {
@@ -139,6 +162,8 @@ func appendJSON(text []byte, value any) []byte {
 		if !strings.ContainsFunc(value, func(r rune) bool { return r < ' ' || r > '~' || r == '"' || r == '\\' }) {
 			return append(append(append(text, '"'), value...), '"')
 		}
+	case bool:
+		return strconv.AppendBool(text, value)
 	case int:
 		return strconv.AppendInt(text, int64(value), 10)
 	}

@@ -64,6 +64,11 @@ export function runsGoroutines(module: WebAssembly.Module): boolean {
   return WebAssembly.Module.exports(module).some(({ name }) => name === 'runs_goroutines');
 }
 
+/** Whether the module asks to boot from an image. See `instances.ts`. */
+export function allowsImages(module: WebAssembly.Module): boolean {
+  return WebAssembly.Module.exports(module).some(({ name }) => name === 'break_address');
+}
+
 /** Without barksim's Go package, a module's goroutines and timers would silently never run. */
 function checkGoHost(module: WebAssembly.Module, file: string): void {
   const producers = WebAssembly.Module.customSections(module, 'producers');

@@ -62,8 +62,10 @@ export function readEffect(text: string, node: string): Effect {
   if (effect === undefined) throw malformed(text, node, 'JSON');
   const fields = FIELDS.get(effect?.effect);
   if (fields === undefined) throw malformed(text, node, `\`effect\` to be one of ${[...FIELDS.keys()].join(', ')}`);
-  for (const [name, [test, expected]] of Object.entries(fields))
+  for (const name in fields) {
+    const [test, expected] = fields[name]!;
     if (!test(effect[name])) throw malformed(text, node, `${expected} in \`${name}\``);
+  }
   return effect;
 }
 

@@ -10,10 +10,15 @@ import { SECOND, type Host, type Micros } from '@barksim/sim-core';
 /** The module name under which WebAssembly programs import WASI functions. */
 export const WASI = 'wasi_snapshot_preview1';
 
+/** The parts of a node that WASI calls read. */
+export type Machine = Pick<Host, 'id' | 'clock' | 'random'>;
+
 /** The WebAssembly instance that is making a WASI call. */
 export interface Caller {
-  readonly host: Host;
+  readonly host: Machine;
   readonly memory: Buffer;
+  /** The same memory. This is faster for numbers. */
+  readonly view: DataView;
   /** The Unix time at the start of the run, when the node's wall clock reads 0. */
   readonly epochMicros: Micros;
   /** The environment variables, each as `NAME=VALUE` with a terminating zero byte. */
@@ -25,6 +30,9 @@ export interface Caller {
   /** How often the module has read the wall clock. */
   clockReads: number;
   print(text: string): void;
+  emit(at: number, size: number): void;
+  /** Throws if the module makes too many calls for one event. */
+  countCall(name: string): void;
 }
 
 type SystemCall = (caller: Caller, ...args: number[]) => number;
@@ -42,6 +50,7 @@ const FILESTAT_BYTES = 64;
 const IOVEC_BYTES = 8;
 const SUBSCRIPTION_BYTES = 48;
 const EVENT_BYTES = 32;
+const ID_BYTES = 8;
 const CLOCK_EVENT = 0;
 const READ_EVENT = 1;
 /** Field offsets in WASI's `subscription`, `event` and `fdstat` structs. */
@@ -59,11 +68,30 @@ function writeSizes(memory: Buffer, strings: readonly string[], countAt: number,
   return SUCCESS;
 }
 
+/** Writes a 64-bit time as two words, because Go reads the clock a dozen times per event, and bigints are slow. */
+function writeNanos(view: DataView, at: number, micros: Micros, extraNanos: number): void {
+  const low = (micros % 2 ** 32) * 1_000 + extraNanos;
+  view.setUint32(at, low, true);
+  view.setUint32(at + 4, Math.trunc(micros / 2 ** 32) * 1_000 + Math.floor(low / 2 ** 32), true);
+}
+
 /** Lets a program treat its standard output like a log file. */
 const ignoreForOutput: SystemCall = (_caller, descriptor) =>
   OUTPUT_DESCRIPTORS.includes(descriptor) ? SUCCESS : BAD_DESCRIPTOR;
 
-export const SYSTEM_CALLS: Readonly<Record<string, SystemCall>> = {
+/** Returns the function that a module imports under `name`. */
+export function findImport(name: string): SystemCall {
+  const refuse = (): never => {
+    throw new Error(`the WASI function ${name} is not simulated: to use the disk or network, call barksim's emit()`);
+  };
+  return SYSTEM_CALLS[name] ?? refuse;
+}
+
+const SYSTEM_CALLS: Readonly<Record<string, SystemCall>> = {
+  emit(caller, at, size) {
+    caller.emit(at, size);
+    return SUCCESS;
+  },
   args_sizes_get: ({ memory }, countAt, sizeAt) => writeSizes(memory, [], countAt, sizeAt),
   args_get: () => SUCCESS,
   environ_sizes_get: ({ memory, variables }, countAt, sizeAt) => writeSizes(memory, variables, countAt, sizeAt),
@@ -93,12 +121,12 @@ export const SYSTEM_CALLS: Readonly<Record<string, SystemCall>> = {
     return SUCCESS;
   },
   fd_read(caller, descriptor, vectorAt, _count, readAt) {
-    const { memory, idleNanos } = caller;
+    const { view, idleNanos } = caller;
     if (descriptor !== IDLE_DESCRIPTOR) return BAD_DESCRIPTOR;
     if (idleNanos === undefined) return TRY_AGAIN;
     caller.idleNanos = undefined;
-    memory.writeBigInt64LE(idleNanos, memory.readUInt32LE(vectorAt));
-    memory.writeUInt32LE(BigInt64Array.BYTES_PER_ELEMENT, readAt);
+    view.setBigInt64(view.getUint32(vectorAt, true), idleNanos, true);
+    view.setUint32(readAt, BigInt64Array.BYTES_PER_ELEMENT, true);
     return SUCCESS;
   },
   fd_write(caller, descriptor, vectorsAt, count, writtenAt) {
@@ -115,13 +143,13 @@ export const SYSTEM_CALLS: Readonly<Record<string, SystemCall>> = {
     return SUCCESS;
   },
   clock_time_get(caller, clock, _precision, at) {
-    const { host, memory, epochMicros } = caller;
+    const { host, view, epochMicros } = caller;
     const micros = clock === WALL_CLOCK ? epochMicros + host.clock.wall() : UPTIME_MICROS + host.clock.monotonic();
     // Programs count on a later timestamp being greater, so taking one costs a nanosecond. Schedulers only read the
     // monotonic clock, which has to stand still for them to become idle.
     if (clock === WALL_CLOCK) caller.clockReads += 1;
     // Add the node id, so that programs that seed their RNG from the clock get a different seed on each node.
-    memory.writeBigInt64LE(BigInt(micros) * 1_000n + BigInt(host.id + caller.clockReads), at);
+    writeNanos(view, at, micros, host.id + caller.clockReads);
     return SUCCESS;
   },
   random_get({ host, memory }, start, length) {
@@ -129,14 +157,14 @@ export const SYSTEM_CALLS: Readonly<Record<string, SystemCall>> = {
     return SUCCESS;
   },
   poll_oneoff(caller, subscriptionsAt, eventAt, count, readyAt) {
-    const { memory } = caller;
+    const { memory, view } = caller;
     const find = (type: number): number | undefined => {
       for (let at = subscriptionsAt; at < subscriptionsAt + count * SUBSCRIPTION_BYTES; at += SUBSCRIPTION_BYTES)
         if (memory[at + TYPE_OFFSET] === type) return at;
       return undefined;
     };
     const clockAt = find(CLOCK_EVENT);
-    const timeout = clockAt === undefined ? -1n : memory.readBigInt64LE(clockAt + TIMEOUT_OFFSET);
+    const timeout = clockAt === undefined ? -1n : view.getBigInt64(clockAt + TIMEOUT_OFFSET, true);
     const readAt = timeout === 0n ? undefined : find(READ_EVENT);
     // Apart from idling, Go's runtime only sleeps to let its other threads stop, as in a panic. It has none here.
     const ready = readAt ?? (timeout === 0n || caller.runsGoroutines ? clockAt : undefined);
@@ -144,10 +172,10 @@ export const SYSTEM_CALLS: Readonly<Record<string, SystemCall>> = {
       throw new Error('it tried to sleep or wait in poll_oneoff: call emit() to set a timer instead, then return');
     if (readAt !== undefined) caller.idleNanos = timeout;
     // The subscription and the event both start with an id. Apart from the type, the event's other fields are 0.
-    const id = memory.readBigUInt64LE(ready);
-    memory.fill(0, eventAt, eventAt + EVENT_BYTES).writeBigUInt64LE(id, eventAt);
+    view.setBigInt64(eventAt, view.getBigInt64(ready, true), true);
+    for (let at = ID_BYTES; at < EVENT_BYTES; at += 4) view.setUint32(eventAt + at, 0);
     memory[eventAt + EVENT_TYPE_OFFSET] = memory[ready + TYPE_OFFSET]!;
-    memory.writeUInt32LE(1, readyAt);
+    view.setUint32(readyAt, 1, true);
     return SUCCESS;
   },
   proc_exit(_caller, code) {

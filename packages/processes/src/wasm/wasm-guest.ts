@@ -1,17 +1,27 @@
 /** An instance of a WebAssembly node's module. It lives from the time the node boots until it crashes. */
 import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import type { Host, Micros, TimerId } from '@barksim/sim-core';
-import { GuestInstance } from './instances.ts';
-import { runsGoroutines } from './load-module.ts';
+import { SeededStreams, type Host, type Micros, type Probe, type TimerId } from '@barksim/sim-core';
+import { GuestInstance, type Image } from './instances.ts';
+import { allowsImages, runsGoroutines } from './load-module.ts';
 import { GuestError, readEffect, type Effect, type GuestEvent } from './protocol.ts';
-import { SYSTEM_CALLS, type Caller } from './wasi.ts';
+import type { Caller, Machine } from './wasi.ts';
 
 export interface GuestSetup {
   readonly module: WebAssembly.Module;
   readonly epochMicros: Micros;
   readonly env: Readonly<Record<string, string>>;
 }
+
+/** The outcome of `_initialize`, for a module that boots from an image. */
+interface Initialized {
+  readonly image: Image;
+  readonly clockReads: number;
+  readonly printed: string;
+}
+
+/** Each module's outcomes, by everything that `_initialize` can read. */
+const outcomes = new WeakMap<WebAssembly.Module, Map<string, Initialized>>();
 
 /** The limit on calls to imported functions per event. It stops loops that poll the frozen clock or print forever. */
 const MAX_CALLS_PER_STEP = 100_000;
@@ -32,13 +42,15 @@ export class WasmGuest implements Caller {
   readonly variables: readonly string[];
   readonly runsGoroutines: boolean;
   /** The node's interface to the engine during the current event. */
-  host: Host;
+  host: Machine;
   idleNanos: bigint | undefined;
   clockReads = 0;
   /** The latest timer with each name. */
   readonly timers = new Map<string, TimerId>();
-  readonly #instance: GuestInstance;
+  #probe: Probe;
+  #instance!: GuestInstance;
   #memory = Buffer.alloc(0);
+  #view = new DataView(this.#memory.buffer);
   #emitted: string[] = [];
   #printed = '';
   #calls = 0;
@@ -47,19 +59,21 @@ export class WasmGuest implements Caller {
   constructor({ module, epochMicros, env }: GuestSetup, name: string, host: Host) {
     this.name = name;
     this.host = host;
+    this.#probe = host.probe;
     this.epochMicros = epochMicros;
     this.variables = Object.entries(env).map(([variable, value]) => `${variable}=${value}\0`);
     this.runsGoroutines = runsGoroutines(module);
-    this.#instance = this.#enter(() =>
-      GuestInstance.acquire(module, (called, args) => this.#handleImport(called, args)),
-    );
-    this.#enter(() => this.#instance.exports['_initialize']?.());
+    this.#enter(() => (allowsImages(module) ? this.#bootFromImage(module) : this.#initialize(module)));
   }
 
   get memory(): Buffer {
-    // Growing the memory detaches the old view, which then has length 0.
-    if (this.#memory.length === 0) this.#memory = Buffer.from(this.#instance.exports.memory.buffer);
+    this.#followGrowth();
     return this.#memory;
+  }
+
+  get view(): DataView {
+    this.#followGrowth();
+    return this.#view;
   }
 
   dispose(): void {
@@ -70,9 +84,23 @@ export class WasmGuest implements Caller {
     this.#printed += text;
   }
 
+  emit(at: number, size: number): void {
+    this.#checkRange('emit', at, size);
+    this.#emitted.push(this.memory.toString('utf8', at, at + size));
+  }
+
+  countCall(name: string): void {
+    this.#calls += 1;
+    if (this.#calls <= MAX_CALLS_PER_STEP) return;
+    throw new Error(
+      `an infinite loop keeps calling ${name}: expected at most ${MAX_CALLS_PER_STEP} host calls per step`,
+    );
+  }
+
   /** Passes an event to the module and returns the actions it emitted. Throws GuestError on a trap or bad output. */
   step(event: GuestEvent, host: Host): Effect[] {
     this.host = host;
+    this.#probe = host.probe;
     this.#enter(() => {
       const text = JSON.stringify(event);
       const size = Buffer.byteLength(text);
@@ -82,6 +110,37 @@ export class WasmGuest implements Caller {
       this.#instance.exports.step();
     });
     return this.#emitted.splice(0).map((text) => readEffect(text, this.name));
+  }
+
+  #initialize(module: WebAssembly.Module): void {
+    this.#instance = GuestInstance.acquire(module, this);
+    this.#instance.exports['_initialize']?.();
+  }
+
+  #bootFromImage(module: WebAssembly.Module): void {
+    const { id } = this.host;
+    if (!outcomes.has(module)) outcomes.set(module, new Map());
+    const known = outcomes.get(module)!;
+    const key = JSON.stringify([id, this.epochMicros, this.variables]);
+    const outcome = known.get(key);
+    if (outcome !== undefined) {
+      this.#instance = GuestInstance.acquire(module, this, outcome.image);
+      this.clockReads = outcome.clockReads;
+      this.#printed = outcome.printed;
+      return;
+    }
+    // Other runs share the image, so it can't depend on this one.
+    const random = new SeededStreams('image').stream(String(id));
+    this.host = { id, random, clock: { wall: () => 0, monotonic: () => 0 } };
+    this.#initialize(module);
+    known.set(key, { image: this.#instance.takeImage(), clockReads: this.clockReads, printed: this.#printed });
+  }
+
+  /** Growing the memory detaches the old views, which then have length 0. */
+  #followGrowth(): void {
+    if (this.#memory.length > 0) return;
+    this.#memory = Buffer.from(this.#instance.exports.memory.buffer);
+    this.#view = new DataView(this.#memory.buffer);
   }
 
   /** Runs WebAssembly code, and adds anything that it prints to the trace. */
@@ -104,29 +163,8 @@ export class WasmGuest implements Caller {
 
   #notePrinted(): void {
     for (const line of stripVTControlCharacters(this.#printed).split('\n'))
-      if (line !== '') this.host.probe.note(line.replaceAll('\t', '  '));
+      if (line !== '') this.#probe.note(line.replaceAll('\t', '  '));
     this.#printed = '';
-  }
-
-  #handleImport(name: string, args: readonly number[]): number {
-    this.#countCall(name);
-    if (name === 'emit') return this.#emitted.push(this.#readEmitted(args[0]!, args[1]!));
-    const call = SYSTEM_CALLS[name];
-    if (call !== undefined) return call(this, ...args);
-    throw new Error(`the WASI function ${name} is not simulated: to use the disk or network, call barksim's emit()`);
-  }
-
-  #readEmitted(at: number, size: number): string {
-    this.#checkRange('emit', at, size);
-    return this.memory.toString('utf8', at, at + size);
-  }
-
-  #countCall(name: string): void {
-    this.#calls += 1;
-    if (this.#calls <= MAX_CALLS_PER_STEP) return;
-    throw new Error(
-      `an infinite loop keeps calling ${name}: expected at most ${MAX_CALLS_PER_STEP} host calls per step`,
-    );
   }
 
   #checkRange(name: string, at: number, size: number): void {

@@ -50,7 +50,7 @@ func run() error {
 	if err != nil {
 		return err
 	}
-	_, err = os.Stdout.Write(module)
+	_, err = os.Stdout.Write(exportGlobals(module))
 	return err
 }
 
@@ -68,7 +68,7 @@ func compile(overlay map[string]string) ([]byte, error) {
 	output := filepath.Join(folder, "lab.wasm")
 	build := exec.Command("go", "build", "-buildmode=c-shared", "-overlay="+overlayFile, "-o="+output,
 		"-trimpath", "-buildvcs=false", // Every copy of the checkout has to give the same runs.
-		"-ldflags=-checklinkname=0", // See startingStackSize in the service.
+		"-ldflags=-checklinkname=0", // See image.go in the service.
 		"./barksim/service")
 	build.Env = append(os.Environ(), "GOOS=wasip1", "GOARCH=wasm", "GOTMPDIR="+folder)
 	if messages, err := build.CombinedOutput(); err != nil {

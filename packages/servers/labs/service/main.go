@@ -16,7 +16,6 @@ import (
 	"slices"
 	"strconv"
 	"time"
-	_ "unsafe"
 
 	"lab/barksim"
 	"lab/barksim/hooks"
@@ -35,11 +34,6 @@ var options struct {
 	Methods           []string // The RPCs that have a message type of their own.
 }
 
-// Most calls need this much stack, and growing it in steps takes a tenth of a run's time.
-//
-//go:linkname startingStackSize runtime.startingStackSize
-var startingStackSize uint32
-
 // A server is the part of the API that is the same in every year.
 type server interface {
 	GetState() (int, bool)
@@ -48,6 +42,7 @@ type server interface {
 }
 
 func init() {
+	warmUp()
 	barksim.Run(func(node barksim.Node) { serve(node, raft.Make) })
 }
 
@@ -58,8 +53,8 @@ func serve[Persister, ApplyMsg any, Raft server](
 	node barksim.Node,
 	makeRaft func([]*labrpc.ClientEnd, int, *Persister, chan ApplyMsg) Raft,
 ) {
+	reseed()
 	check(json.Unmarshal(node.Options, &options))
-	startingStackSize = 16 << 10
 	hooks.CountIteration = countIteration
 	go allowSlack()
 

@@ -6,8 +6,6 @@ package main
 // other fields repeat the arguments or the reply as JSON, for people to read.
 
 import (
-	"bytes"
-	"encoding/base64"
 	"encoding/json"
 	"fmt"
 	"math/rand/v2"
@@ -40,11 +38,11 @@ type network struct {
 	lock     sync.Mutex
 	service  reflect.Value            // Invalid until Make has returned.
 	handlers map[string]reflect.Value // By method name.
-	calls    map[string]chan encoded  // The channel for each call's reply, by call id.
+	calls    map[string]chan string   // The channel for each call's reply, by call id.
 }
 
 func connect(peers []string) *network {
-	n := &network{peers: peers, handlers: map[string]reflect.Value{}, calls: map[string]chan encoded{}}
+	n := &network{peers: peers, handlers: map[string]reflect.Value{}, calls: map[string]chan string{}}
 	for peer := range peers {
 		n.ends = append(n.ends, labrpc.BarksimEnd(peer))
 	}
@@ -68,7 +66,7 @@ func (n *network) serve(service any) {
 func (n *network) call(peer int, serviceMethod string, args, reply any) bool {
 	method := n.checkCall(serviceMethod, args)
 	// The caller may share the arguments with other goroutines, so copy them before waiting.
-	request := marshal(args)
+	request := encode(args)
 	dampStorm(method)
 	waitMillis := options.CallTimeoutMillis
 	// Once no more messages are lost, a call waits for its handler however long that takes, as in the lab.
@@ -78,7 +76,7 @@ func (n *network) call(peer int, serviceMethod string, args, reply any) bool {
 	deadline := elapsedMillis() + int64(waitMillis)
 	// A counter would start over after a restart, and match a reply from before it.
 	id := strconv.FormatUint(rand.Uint64(), 36) + "@" + strconv.FormatInt(deadline, 10)
-	replies := make(chan encoded, 1)
+	replies := make(chan string, 1)
 	n.lock.Lock()
 	n.calls[id] = replies
 	n.lock.Unlock()
@@ -113,11 +111,10 @@ func (n *network) checkCall(serviceMethod string, args any) string {
 }
 
 func (n *network) receive(message barksim.Message) {
-	_, envelope, _ := bytes.Cut(message.JSON, []byte(`"labrpc":"`))
-	envelope, _, _ = bytes.Cut(envelope, []byte(`"`))
-	parts := strings.Split(string(envelope), " ")
-	method, id := parts[0], parts[1]
-	value := encoded{fromBase64(parts[2]), fromBase64(parts[3])}
+	_, envelope, _ := strings.Cut(string(message.JSON), `"labrpc":"`)
+	envelope, _, _ = strings.Cut(envelope, `"`)
+	parts := strings.SplitN(envelope, " ", 3)
+	method, id, value := parts[0], parts[1], parts[2]
 
 	n.lock.Lock()
 	defer n.lock.Unlock()
@@ -131,7 +128,7 @@ func (n *network) receive(message barksim.Message) {
 		args := reflect.New(handler.Type().In(1))
 		decode(value, args.Interface())
 		go n.handle(handler, args.Elem(), func(reply any) {
-			send(message.From, typeOf(method)+replySuffix, "", id, marshal(reply))
+			send(message.From, typeOf(method)+replySuffix, "", id, encode(reply))
 		})
 	}
 }
@@ -154,12 +151,16 @@ func hasExpired(id string) bool {
 func (n *network) findHandler(name string) reflect.Value {
 	if _, isKnown := n.handlers[name]; !isKnown {
 		method, exists := n.service.Type().MethodByName(name)
-		if !exists || method.Type.NumIn() != 3 || method.Type.In(2).Kind() != reflect.Pointer {
+		if !exists || !isHandler(method) {
 			panic(fmt.Sprintf("Raft has no RPC handler %q: expected an exported method (args, *reply)", name))
 		}
 		n.handlers[name] = method.Func
 	}
 	return n.handlers[name]
+}
+
+func isHandler(method reflect.Method) bool {
+	return method.Type.NumIn() == 3 && method.Type.In(2).Kind() == reflect.Pointer
 }
 
 func (n *network) handle(handler, args reflect.Value, respond func(reply any)) {
@@ -168,35 +169,9 @@ func (n *network) handle(handler, args reflect.Value, respond func(reply any)) {
 	respond(reply.Interface())
 }
 
-// A payload is a call's arguments or its reply.
-type payload struct {
-	gob    encoded
-	fields []byte // The members of a JSON object. A value that JSON can't express is just not shown.
-}
-
-func marshal(value any) payload {
-	if object, err := json.Marshal(value); err == nil && bytes.HasPrefix(object, []byte(`{"`)) {
-		return payload{encode(value), object[1 : len(object)-1]}
-	}
-	return payload{gob: encode(value)}
-}
-
 // send sends a call to method, or a reply if method is empty.
 func send(to, messageType, method, id string, body payload) {
-	message := append(make([]byte, 0, 512), '{')
-	if len(body.fields) > 0 {
-		message = append(append(message, body.fields...), ',')
-	}
-	message = append(message, `"labrpc":"`+method+" "+id+" "...)
-	message = append(base64.StdEncoding.AppendEncode(message, body.gob.types), ' ')
-	message = append(base64.StdEncoding.AppendEncode(message, body.gob.value), '"')
-	// This comes last, so that it wins if the value has a field with the same name.
-	message = append(message, `,"type":"`+messageType+`"}`...)
-	barksim.Send(to, json.RawMessage(message))
-}
-
-func fromBase64(text string) []byte {
-	decoded, err := base64.StdEncoding.DecodeString(text)
-	check(err)
-	return decoded
+	envelope := method + " " + id + " " + body.gob
+	// The type comes last, so that it wins if the value has a field with the same name.
+	barksim.Send(to, json.RawMessage(`{`+body.fields+`"labrpc":"`+envelope+`","type":"`+messageType+`"}`))
 }

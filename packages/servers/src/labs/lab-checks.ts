@@ -1,9 +1,9 @@
 /** The checks that only need the lab's public API. They read what `packages/servers/labs/service` exposes. */
-import { always, MILLISECOND, observer, type Check, type NodeView } from '@barksim/authoring';
+import { MILLISECOND, observer, type Check, type NodeView } from '@barksim/authoring';
 import { checkOf } from '@barksim/authoring/internal';
 import type { RaftView } from '@barksim/authoring/raft';
 import type { WasmState } from '@barksim/processes/wasm';
-import type { NodeId } from '@barksim/sim-core';
+import type { NodeId, WorldView } from '@barksim/sim-core';
 
 export interface Exposed {
   readonly raft?: RaftView;
@@ -30,7 +30,7 @@ export const sameCommands: Check = observer(
     let first: { command: string; node: NodeId; eventIndex: number }[] = [];
     return {
       afterEvent(node) {
-        const { applied = [] }: Exposed = (node < 0 ? undefined : view.stateOf(node))?.exposed ?? {};
+        const { applied = [] } = exposedBy(view, node);
         for (const [at, command] of applied.entries()) {
           const earlier = (first[at] ??= { command, node, eventIndex: view.eventCount });
           if (earlier.command === command) continue;
@@ -54,10 +54,22 @@ export const inOrder: Check = withoutMistake('applyCh delivers commands in order
 export const correctSnapshots: Check = withoutMistake('snapshots are correct', 'snapshot');
 
 function withoutMistake(name: string, field: 'order' | 'snapshot'): Check {
-  return always({ name, harm: 'impossible-result' }, ({ n: servers }: Views) => {
-    const server = servers.find(({ state }) => state?.exposed.mistakes?.[field] !== undefined);
-    return server === undefined || `on ${server.name}, ${server.state.exposed.mistakes![field]}`;
-  });
+  return observer(
+    (view, report) => ({
+      afterEvent(node) {
+        const mistake = exposedBy(view, node).mistakes?.[field];
+        if (mistake !== undefined) report.violation(name, name, `on ${view.nameOf(node)}, ${mistake}`, [node]);
+      },
+      countChecks: () => ({ [name]: view.eventCount }),
+      save() {},
+      load() {},
+    }),
+    { [name]: 'impossible-result' },
+  );
+}
+
+function exposedBy(view: WorldView, node: NodeId): Exposed {
+  return (node < 0 ? undefined : view.stateOf(node))?.exposed ?? {};
 }
 
 export const electsLeader: Check = checkRecovery('the servers agree on a leader after the faults', (servers) => {

@@ -124,6 +124,28 @@ describe('a tiny program', () => {
     expect(new Set((await runTiny('A', 'seeds')).notes).size).toBe(3);
   });
 
+  it('starts each boot with nothing from an earlier one, and with new random numbers', async () => {
+    const scenario = scenarioOf(checkOut(TINY), 'A', { env: { MISTAKE: 'remembers' } });
+    const { plan } = await run(scenario, '0', { settings: (await run(scenario)).plan.settings, faults: [] });
+    const faults = [{ kind: 'crash', nodes: [0], at: 2 * SECOND, until: 3 * SECOND }] as const;
+    const runs = [await run(scenario, '0', { ...plan, faults }), await run(scenario, '1', { ...plan, faults })];
+    const notes = runs.flatMap((each) => each.notes);
+    expect(notes.filter((note) => note === 'init')).toHaveLength(8);
+    const rows = notes.filter((note) => note !== 'init').map((note) => note.split(' '));
+    expect(rows.map(([boots, stale]) => `${boots} ${stale}`)).toEqual(Array(8).fill('1 0'));
+    // A generator from an init function only differs between servers.
+    expect(new Set(rows.map((row) => row[2])).size).toBe(3);
+    expect(new Set(rows.map((row) => row[3])).size).toBe(8);
+  });
+
+  it('has the same run whether or not it has booted before', async () => {
+    // No other test uses these variables, so the first run has to make its own images.
+    const scenario = scenarioOf(checkOut(TINY), 'C', { env: { MISTAKE: 'remembers', UNUSED: '1' } });
+    const first = await run(scenario, '3');
+    await run(scenario, '4');
+    expect(await run(scenario, '3')).toMatchObject({ fingerprint: first.fingerprint, notes: first.notes });
+  });
+
   it('can have a handler in an embedded type', async () => {
     expect(await runTiny('A', 'calls-embedded')).toMatchObject({ verdict: 'pass', notes: ['1', '1', '1'] });
   });

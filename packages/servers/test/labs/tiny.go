@@ -2,6 +2,7 @@
 package raft
 
 import (
+	"bytes"
 	"encoding/gob"
 	"fmt"
 	"math/rand"
@@ -30,7 +31,21 @@ type Fields struct {
 	Any    interface{}
 }
 
+// Notify isn't an RPC, although it looks like one. gob can't encode its arguments.
+func (rf *Raft) Notify(chan int, *sync.Mutex) {}
+
 var mistake = os.Getenv("MISTAKE")
+
+var (
+	boots     int
+	generator = rand.New(rand.NewSource(rand.Int63()))
+)
+
+func init() {
+	if mistake == "remembers" {
+		fmt.Println("init")
+	}
+}
 
 func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg) *Raft {
 	rf := &Raft{me: me, applyCh: applyCh}
@@ -97,6 +112,16 @@ func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan 
 		case "seeds":
 			rand.Seed(42)
 			fmt.Println(rand.Int())
+		case "remembers":
+			boots++
+			// Go assumes that new memory is zero, and it has to collect garbage to get through this.
+			stale := 0
+			for range 40 {
+				block := make([]byte, 1<<20)
+				stale += len(block) - bytes.Count(block, []byte{0})
+				copy(block, "dirt")
+			}
+			fmt.Println(boots, stale, generator.Int(), rand.Int())
 		case "invents-snapshot":
 			applyCh <- ApplyMsg{SnapshotValid: true, Snapshot: []byte("oops")}
 		case "logs":
