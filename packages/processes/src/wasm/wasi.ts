@@ -79,19 +79,20 @@ function writeNanos(view: DataView, at: number, micros: Micros, extraNanos: numb
 const ignoreForOutput: SystemCall = (_caller, descriptor) =>
   OUTPUT_DESCRIPTORS.includes(descriptor) ? SUCCESS : BAD_DESCRIPTOR;
 
-/** Returns the function that a module imports under `name`. */
+const emit: SystemCall = (caller, at, size) => {
+  caller.emit(at, size);
+  return SUCCESS;
+};
+
+/** Returns the function that a module imports under `name`, which is either barksim's `emit` or a part of WASI. */
 export function findImport(name: string): SystemCall {
   const refuse = (): never => {
     throw new Error(`the WASI function ${name} is not simulated: to use the disk or network, call barksim's emit()`);
   };
-  return SYSTEM_CALLS[name] ?? refuse;
+  return name === 'emit' ? emit : (SYSTEM_CALLS[name] ?? refuse);
 }
 
 const SYSTEM_CALLS: Readonly<Record<string, SystemCall>> = {
-  emit(caller, at, size) {
-    caller.emit(at, size);
-    return SUCCESS;
-  },
   args_sizes_get: ({ memory }, countAt, sizeAt) => writeSizes(memory, [], countAt, sizeAt),
   args_get: () => SUCCESS,
   environ_sizes_get: ({ memory, variables }, countAt, sizeAt) => writeSizes(memory, variables, countAt, sizeAt),

@@ -18,6 +18,7 @@ interface Initialized {
   readonly image: Image;
   readonly clockReads: number;
   readonly printed: string;
+  readonly emitted: readonly string[];
 }
 
 /** Each module's outcomes, by everything that `_initialize` can read. */
@@ -127,13 +128,15 @@ export class WasmGuest implements Caller {
       this.#instance = GuestInstance.acquire(module, this, outcome.image);
       this.clockReads = outcome.clockReads;
       this.#printed = outcome.printed;
+      this.#emitted = [...outcome.emitted];
       return;
     }
     // Other runs share the image, so it can't depend on this one.
     const random = new SeededStreams('image').stream(String(id));
     this.host = { id, random, clock: { wall: () => 0, monotonic: () => 0 } };
     this.#initialize(module);
-    known.set(key, { image: this.#instance.takeImage(), clockReads: this.clockReads, printed: this.#printed });
+    const image = this.#instance.takeImage();
+    known.set(key, { image, clockReads: this.clockReads, printed: this.#printed, emitted: [...this.#emitted] });
   }
 
   /** Growing the memory detaches the old views, which then have length 0. */

@@ -48,7 +48,8 @@ func (ps *Persister) BarksimIsLocked() bool {
 
 // findings describes the checkout as a whole.
 type findings struct {
-	hasCall, hasPersister bool
+	hasCall, hasPersister, hasTester bool
+	canBeAsked                       bool // Whether Raft has the method CondInstallSnapshot.
 
 	// These tell us which year's rules the lab's tester follows.
 	asksToInstall  bool // Until 2022, it calls CondInstallSnapshot.
@@ -76,7 +77,8 @@ func addHooks(r request) (map[string]string, error) {
 			continue // Go reports the error if Raft needs this file.
 		}
 		e := editor{findings: &found, name: name, file: file, lines: positions.File(file.Package)}
-		e.isTester = name == r.Raft+"/config.go"
+		e.isTester = name == r.Raft+"/config.go" || name == r.Raft+"/server.go" && r.Raft == "raft1"
+		found.hasTester = found.hasTester || e.isTester
 		e.isLabrpc = path.Dir(name) == "labrpc"
 		for node := range ast.Preorder(file) {
 			e.visit(node)
@@ -93,6 +95,9 @@ func addHooks(r request) (map[string]string, error) {
 	}
 	if !found.hasPersister {
 		return nil, errors.New("cannot find the type Persister: expected the fields mu, raftstate and snapshot")
+	}
+	if found.canBeAsked && !found.hasTester {
+		return nil, errors.New("cannot tell whether to call CondInstallSnapshot: expected the lab's tester in " + r.Raft)
 	}
 	allowsRepeats := found.asksToInstall && !found.ingestsInOrder
 	rules := fmt.Sprintf(testerRules, found.asksToInstall, allowsRepeats, found.keepsArgsType)
@@ -153,6 +158,7 @@ func (e *editor) visitFunction(function *ast.FuncDecl) {
 	if receiver == "Persister" {
 		e.insert(start, " defer barksimhooks.AfterPersisterCall();")
 	}
+	e.canBeAsked = e.canBeAsked || receiver == "Raft" && function.Name.Name == "CondInstallSnapshot"
 	isCall := receiver == "ClientEnd" && function.Name.Name == "Call" && function.Type.Params.NumFields() == 3
 	if isCall && e.isLabrpc {
 		// The method keeps its body under another name, because that uses the file's imports.

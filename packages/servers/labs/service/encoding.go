@@ -36,7 +36,7 @@ type codec struct {
 	encoder      *gob.Encoder
 	decoder      *gob.Decoder
 	stream       bytes.Buffer
-	hiddenFields []string // Those that we haven't warned of yet.
+	hiddenFields []string // The unexported fields that we haven't warned about yet.
 
 	// Most heartbeats and their replies are repeats.
 	lastValue   []byte

@@ -5,11 +5,13 @@ package main
 // This file lets barksim run the init functions once for each server, and start every boot from an image of the result.
 // See packages/processes/src/wasm/instances.ts.
 //
-// It uses private names of Go's runtime, but no struct layouts, so the linker notices if a release changes them.
+// It uses private names of Go's runtime, but no struct layouts. If a release removes one, either the linker or
+// checkRuntime notices.
 
 import (
 	"encoding/json"
 	"reflect"
+	"runtime"
 	"sync"
 	"unsafe"
 
@@ -38,6 +40,16 @@ func variablesAddress() unsafe.Pointer { return unsafe.Pointer(&endOfConstants) 
 
 //go:wasmexport break_address
 func breakAddress() unsafe.Pointer { return unsafe.Pointer(&programBreak) }
+
+// A variable with a value is stored before those without one.
+var withValue = 1
+
+// checkRuntime panics if one of the variables isn't the runtime's. The linker would silently create it, with no value.
+func checkRuntime() {
+	if programBreak == 0 || mainThread == 0 || uintptr(variablesAddress()) > uintptr(unsafe.Pointer(&withValue)) {
+		panic("barksim doesn't support " + runtime.Version() + " yet: set GOTOOLCHAIN=go1.27.0, and try again")
+	}
+}
 
 // warmUp does the work that would otherwise follow each boot. Most of it fills the encoders' caches.
 func warmUp() {
@@ -72,13 +84,13 @@ func nextRootNumber() uint64
 func rekeyRoot()
 
 //go:linkname seedFromRoot runtime.mrandinit
-func seedFromRoot(thread *byte)
+func seedFromRoot(thread *uintptr)
 
 //go:linkname mainThread runtime.m0
-var mainThread byte
+var mainThread uintptr // Only its first word.
 
-// reseed gives this boot its own random numbers. Go seeds each thread from a root generator, which can only be seeded
-// once. But the root takes a new key from its next numbers on request, so we choose the key by skipping some first.
+// reseed gives this boot its own random numbers. Go seeds each thread from a root generator. The root can't be seeded
+// twice, so we skip a random count of its numbers and then rekey it from the next ones.
 func reseed() {
 	var entropy [16]byte
 	readRandom(unsafe.Pointer(&entropy), int32(len(entropy)))

@@ -42,6 +42,7 @@ type server interface {
 }
 
 func init() {
+	checkRuntime()
 	warmUp()
 	barksim.Run(func(node barksim.Node) { serve(node, raft.Make) })
 }

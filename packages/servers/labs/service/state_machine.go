@@ -7,6 +7,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/gob"
 	"fmt"
 	"reflect"
@@ -14,19 +15,17 @@ import (
 	"lab/barksim"
 )
 
-// mistakes describes the first message on applyCh that was wrong.
+// mistakes describes the first message of each kind on applyCh that was wrong.
 type mistakes struct {
 	Order    string `json:"order,omitempty"`
 	Snapshot string `json:"snapshot,omitempty"`
 }
 
-var hasReported bool
+var reported mistakes
 
 func report(found mistakes) {
-	if !hasReported {
-		hasReported = true
-		barksim.Expose("mistakes", found)
-	}
+	reported = mistakes{cmp.Or(reported.Order, found.Order), cmp.Or(reported.Snapshot, found.Snapshot)}
+	barksim.Expose("mistakes", reported)
 }
 
 type stateMachine struct {

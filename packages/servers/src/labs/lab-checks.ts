@@ -50,20 +50,35 @@ export const sameCommands: Check = observer(
   { [AGREEMENT]: 'disagreement' },
 );
 
-export const inOrder: Check = withoutMistake('applyCh delivers commands in order', 'order');
-export const correctSnapshots: Check = withoutMistake('snapshots are correct', 'snapshot');
+export const inOrder: Check = withoutMistake(
+  'applyCh delivers commands in order',
+  'order',
+  ({ applied = [] }) => applied.length > 0,
+);
+export const correctSnapshots: Check = withoutMistake(
+  'snapshots are correct',
+  'snapshot',
+  ({ snapshotIndex = 0 }) => snapshotIndex > 0,
+);
 
-function withoutMistake(name: string, field: 'order' | 'snapshot'): Check {
+/** Unlike `always`, this only reads the event's server, which is faster, and only counts when `isTested` holds. */
+function withoutMistake(name: string, field: 'order' | 'snapshot', isTested: (exposed: Exposed) => boolean): Check {
   return observer(
-    (view, report) => ({
-      afterEvent(node) {
-        const mistake = exposedBy(view, node).mistakes?.[field];
-        if (mistake !== undefined) report.violation(name, name, `on ${view.nameOf(node)}, ${mistake}`, [node]);
-      },
-      countChecks: () => ({ [name]: view.eventCount }),
-      save() {},
-      load() {},
-    }),
+    (view, report) => {
+      let count = 0;
+      return {
+        afterEvent(node) {
+          const exposed = exposedBy(view, node);
+          const mistake = exposed.mistakes?.[field];
+          if (isTested(exposed)) count += 1;
+          if (mistake !== undefined)
+            report.violation(name, 'no mistakes on applyCh', `on ${view.nameOf(node)}, ${mistake}`, [node]);
+        },
+        countChecks: () => ({ [name]: count }),
+        save: () => count,
+        load: (saved) => void (count = saved),
+      };
+    },
     { [name]: 'impossible-result' },
   );
 }

@@ -20,13 +20,13 @@ export function labStory(hasView: boolean): Pick<RaftKitOptions<State>, 'describ
 function describeApplies({ node, hasBooted, before, after }: NarratedEvent<State>): Sentence[] {
   const earlier: Exposed = hasBooted ? {} : (before?.exposed ?? {});
   const { applied = [], snapshotIndex = 0, mistakes } = after.exposed;
-  const mistake = mistakes?.order ?? mistakes?.snapshot;
+  const kinds = (['order', 'snapshot'] as const).filter((kind) => mistakes?.[kind] !== earlier.mistakes?.[kind]);
   const hasLoaded = snapshotIndex !== (earlier.snapshotIndex ?? 0);
   const known = hasLoaded ? snapshotIndex : (earlier.applied?.length ?? 0);
   const commands = applied.slice(known).map((command, at) => `"${command}" at index ${known + at + 1}`);
   return [
     ...(hasLoaded ? [`${node} loads a snapshot up to index ${snapshotIndex}`] : []),
     ...(commands.length > 0 ? [`${node} applies ${commands.join(', ')}`] : []),
-    ...(mistake === undefined ? [] : [`on ${node}, ${mistake}`]),
+    ...kinds.map((kind) => `on ${node}, ${mistakes![kind]}`),
   ].map((text) => ({ text, importance: 1 }));
 }

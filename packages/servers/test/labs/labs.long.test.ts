@@ -61,6 +61,7 @@ describe('a tiny program', () => {
     ['A', 'blocks', 'node/no-exception', /panics: Make doesn't return.* raft.go:\d+ \(chan send\)/],
     ['B', 'applies-alone', 'servers apply the same commands', /applies "n\d.*" at index 1, but n\d applied/],
     ['B', 'skips-index', 'applyCh delivers commands in order', 'delivers <nil> at index 2 after index 0'],
+    ['B', 'errs-twice', 'applyCh delivers commands in order', 'at index 2 after index 0'],
     ['B', 'miscounts', 'applyCh delivers commands in order', 'at index 1, but Start returned index 2'],
     ['B', 'counts-from-zero', 'applyCh delivers commands in order', 'at index 0, but the lab counts from 1'],
     ['B', 'none', 'every server applies a new command after the faults', 'use --lab A'],
@@ -144,6 +145,12 @@ describe('a tiny program', () => {
     const first = await run(scenario, '3');
     await run(scenario, '4');
     expect(await run(scenario, '3')).toMatchObject({ fingerprint: first.fingerprint, notes: first.notes });
+  });
+
+  it('panics in the same way in an instance that has panicked before', async () => {
+    const scenario = scenarioOf(checkOut(TINY), 'A', { env: { MISTAKE: 'panics' } });
+    const { fingerprint, notes, violations } = await run(scenario);
+    expect(await run(scenario)).toMatchObject({ fingerprint, notes, violations });
   });
 
   it('can have a handler in an embedded type', async () => {
@@ -238,6 +245,11 @@ describe('a checkout', () => {
     const persister = read('checkout/raft/persister.go').replace('package raft', imports);
     fs.writeFileSync(path.join(folder, 'src/tester1/persister.go'), persister + listener);
     expect((await run(scenarioOf(folder, 'A'))).verdict).toBe('pass');
+  });
+
+  it('is refused if it has CondInstallSnapshot, but no tester that shows whether to call it', () => {
+    const folder = checkOut(`${TINY}\nfunc (rf *Raft) CondInstallSnapshot(int, int, []byte) bool { return true }\n`);
+    expect(() => scenarioOf(folder, 'D')).toThrow('cannot tell whether to call CondInstallSnapshot');
   });
 
   it('is refused with an explanation if it has no lab', () => {

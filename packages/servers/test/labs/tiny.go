@@ -88,6 +88,9 @@ func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan 
 			for _, text := range []string{"old", "new"} {
 				persister.Save([]byte(text), []byte(text))
 			}
+		case "errs-twice":
+			applyCh <- ApplyMsg{SnapshotValid: true}
+			fallthrough
 		case "skips-index":
 			applyCh <- ApplyMsg{CommandValid: true, CommandIndex: 2}
 		case "only-applies":
