@@ -29,6 +29,8 @@ export interface Caller {
   idleNanos: bigint | undefined;
   /** How often the module has read the wall clock. */
   clockReads: number;
+  /** How long Go's runtime has slept without returning, as it does for a sleep in an `init` function. */
+  sleptMicros: Micros;
   print(text: string): void;
   emit(at: number, size: number): void;
   /** Throws if the module makes too many calls for one event. */
@@ -107,6 +109,9 @@ const SYSTEM_CALLS: Readonly<Record<string, SystemCall>> = {
   sched_yield: () => SUCCESS,
   // Reports that there are no preopened directories.
   fd_prestat_get: () => BAD_DESCRIPTOR,
+  // Go tries these anyway, for example to look for optional system files.
+  path_open: () => BAD_DESCRIPTOR,
+  path_filestat_get: () => BAD_DESCRIPTOR,
   fd_close: ignoreForOutput,
   fd_sync: ignoreForOutput,
   fd_filestat_get(caller, descriptor, at) {
@@ -145,7 +150,10 @@ const SYSTEM_CALLS: Readonly<Record<string, SystemCall>> = {
   },
   clock_time_get(caller, clock, _precision, at) {
     const { host, view, epochMicros } = caller;
-    const micros = clock === WALL_CLOCK ? epochMicros + host.clock.wall() : UPTIME_MICROS + host.clock.monotonic();
+    const micros =
+      clock === WALL_CLOCK
+        ? epochMicros + host.clock.wall()
+        : UPTIME_MICROS + caller.sleptMicros + host.clock.monotonic();
     // Programs count on a later timestamp being greater, so taking one costs a nanosecond. Schedulers only read the
     // monotonic clock, which has to stand still for them to become idle.
     if (clock === WALL_CLOCK) caller.clockReads += 1;
@@ -167,11 +175,12 @@ const SYSTEM_CALLS: Readonly<Record<string, SystemCall>> = {
     const clockAt = find(CLOCK_EVENT);
     const timeout = clockAt === undefined ? -1n : view.getBigInt64(clockAt + TIMEOUT_OFFSET, true);
     const readAt = timeout === 0n ? undefined : find(READ_EVENT);
-    // Apart from idling, Go's runtime only sleeps to let its other threads stop, as in a panic. It has none here.
+    // Apart from idling, Go's runtime only sleeps before the first event, and in a panic. Nothing else happens then.
     const ready = readAt ?? (timeout === 0n || caller.runsGoroutines ? clockAt : undefined);
     if (ready === undefined)
       throw new Error('it tried to sleep or wait in poll_oneoff: call emit() to set a timer instead, then return');
     if (readAt !== undefined) caller.idleNanos = timeout;
+    else caller.sleptMicros += Math.ceil(Number(timeout) / 1_000);
     // The subscription and the event both start with an id. Apart from the type, the event's other fields are 0.
     view.setBigInt64(eventAt, view.getBigInt64(ready, true), true);
     for (let at = ID_BYTES; at < EVENT_BYTES; at += 4) view.setUint32(eventAt + at, 0);

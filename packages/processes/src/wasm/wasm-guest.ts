@@ -17,6 +17,7 @@ export interface GuestSetup {
 interface Initialized {
   readonly image: Image;
   readonly clockReads: number;
+  readonly sleptMicros: Micros;
   readonly printed: string;
   readonly emitted: readonly string[];
 }
@@ -46,6 +47,7 @@ export class WasmGuest implements Caller {
   host: Machine;
   idleNanos: bigint | undefined;
   clockReads = 0;
+  sleptMicros: Micros = 0;
   /** The latest timer with each name. */
   readonly timers = new Map<string, TimerId>();
   #probe: Probe;
@@ -127,6 +129,7 @@ export class WasmGuest implements Caller {
     if (outcome !== undefined) {
       this.#instance = GuestInstance.acquire(module, this, outcome.image);
       this.clockReads = outcome.clockReads;
+      this.sleptMicros = outcome.sleptMicros;
       this.#printed = outcome.printed;
       this.#emitted = [...outcome.emitted];
       return;
@@ -136,7 +139,8 @@ export class WasmGuest implements Caller {
     this.host = { id, random, clock: { wall: () => 0, monotonic: () => 0 } };
     this.#initialize(module);
     const image = this.#instance.takeImage();
-    known.set(key, { image, clockReads: this.clockReads, printed: this.#printed, emitted: [...this.#emitted] });
+    const { clockReads, sleptMicros } = this;
+    known.set(key, { image, clockReads, sleptMicros, printed: this.#printed, emitted: [...this.#emitted] });
   }
 
   /** Growing the memory detaches the old views, which then have length 0. */

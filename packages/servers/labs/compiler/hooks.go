@@ -18,7 +18,7 @@ import (
 
 // standIns lists the functions that ../hooks replaces, by import path.
 var standIns = map[string][]string{
-	"os":        {"Create", "OpenFile", "Mkdir", "MkdirAll", "Remove", "RemoveAll"},
+	"os":        {"Create", "CreateTemp", "OpenFile", "Mkdir", "MkdirAll", "Remove", "RemoveAll"},
 	"os/signal": {"Notify"},
 }
 
@@ -32,8 +32,8 @@ func (e *ClientEnd) Call(serviceMethod string, args, reply interface{}) bool {
 `
 
 const persisterHooks = `
-func (*Persister) BarksimOpen() (ps *Persister, state, snapshot *[]byte) {
-	ps = MakePersister()
+func (*Persister) BarksimOpen() (persister interface{}, state, snapshot *[]byte) {
+	ps := MakePersister()
 	return ps, &ps.raftstate, &ps.snapshot
 }
 
@@ -53,7 +53,7 @@ type findings struct {
 
 	// These tell us which year's rules the lab's tester follows.
 	asksToInstall  bool // Until 2022, it calls CondInstallSnapshot.
-	ingestsInOrder bool // Since 2022, it has ingestSnap, and rejects a repeated command in its snapshot tests.
+	ingestsInOrder bool // Since 2022, it has ingestSnap: it reads the saved snapshot, and rejects a repeated command.
 	keepsArgsType  bool // Until 2025, labrpc passes the caller's type to the handler, so a value can't be a pointer.
 }
 
@@ -62,6 +62,8 @@ const testerRules = `package main
 const asksToInstall = %t
 
 const allowsRepeats = %t
+
+const readsSavedSnapshot = !allowsRepeats
 
 const keepsArgsType = %t
 `
@@ -83,10 +85,9 @@ func addHooks(r request) (map[string]string, error) {
 		for node := range ast.Preorder(file) {
 			e.visit(node)
 		}
-		if len(e.edits) > 0 {
-			e.insert(file.Name.End(), fmt.Sprintf("; import barksimhooks %q", r.Module+"/barksim/hooks"))
-		}
 		if len(e.edits) > 0 || e.appendix != "" {
+			e.insert(file.Name.End(), fmt.Sprintf("; import barksimhooks %q", r.Module+"/barksim/hooks"))
+			e.appendix += "\nvar _ = barksimhooks.Call\n"
 			overlay[name] = e.apply(text)
 		}
 	}
@@ -159,6 +160,9 @@ func (e *editor) visitFunction(function *ast.FuncDecl) {
 		e.insert(start, " defer barksimhooks.AfterPersisterCall();")
 	}
 	e.canBeAsked = e.canBeAsked || receiver == "Raft" && function.Name.Name == "CondInstallSnapshot"
+	if receiver != "" && function.Name.Name == "Start" && !e.isLabrpc {
+		e.appendix += fmt.Sprintf("\nfunc init() { barksimhooks.AddCandidate((*%s)(nil)) }\n", receiver)
+	}
 	isCall := receiver == "ClientEnd" && function.Name.Name == "Call" && function.Type.Params.NumFields() == 3
 	if isCall && e.isLabrpc {
 		// The method keeps its body under another name, because that uses the file's imports.

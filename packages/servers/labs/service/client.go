@@ -8,6 +8,8 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"time"
+
+	"lab/barksim"
 )
 
 const (
@@ -53,8 +55,27 @@ func (c *client) startBurst() {
 	c.silentUntilMillis = now + 1 // Keeps the commands unique.
 	for _, letter := range "abc"[:max(1, rand.IntN(8)-4)] {
 		command := fmt.Sprintf("%s%c-%d", c.name, letter, now)
-		if index, _, isLeader := c.rf.Start(command); isLeader {
-			c.promised[command] = index
-		}
+		c.start(command)
+	}
+}
+
+func (c *client) start(command string) {
+	termBefore, ledBefore := c.rf.GetState()
+	index, term, isLeader := c.rf.Start(command)
+	if !isLeader {
+		return
+	}
+	c.promised[command] = index
+	if elapsedMillis() >= options.FaultsEndMillis {
+		barksim.Expose("hasAcceptedAfterFaults", true)
+	}
+	// The state may have changed during the call, and then it proves nothing.
+	if termAfter, leadsAfter := c.rf.GetState(); termAfter != termBefore || leadsAfter != ledBefore {
+		return
+	}
+	if !ledBefore {
+		report(mistakes{Start: fmt.Sprintf("Start accepts %q, but GetState says that it isn't the leader", command)})
+	} else if term != termBefore {
+		report(mistakes{Start: fmt.Sprintf("Start returns term %d, but GetState returns term %d", term, termBefore)})
 	}
 }

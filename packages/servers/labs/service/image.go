@@ -16,7 +16,7 @@ import (
 	"unsafe"
 
 	"lab/barksim"
-	raft "lab/raft"
+	"lab/barksim/hooks"
 )
 
 const (
@@ -53,10 +53,12 @@ func checkRuntime() {
 
 // warmUp does the work that would otherwise follow each boot. Most of it fills the encoders' caches.
 func warmUp() {
-	for method := range reflect.TypeFor[*raft.Raft]().Methods() {
-		if isHandler(method) {
-			prepareCodec(method.Type.In(1))
-			prepareCodec(method.Type.In(2))
+	for _, candidate := range hooks.Candidates {
+		for method := range reflect.TypeOf(candidate).Methods() {
+			if isHandler(method) {
+				prepareCodec(method.Type.In(1))
+				prepareCodec(method.Type.In(2))
+			}
 		}
 	}
 	for _, value := range []any{new(barksim.Node), &options, new(saved), new(mistakes), new([]string)} {

@@ -16,10 +16,10 @@ import (
 	"slices"
 	"strconv"
 	"time"
+	_ "time/tzdata" // There are no files to load a time zone from.
 
 	"lab/barksim"
 	"lab/barksim/hooks"
-	"lab/labrpc"
 	raft "lab/raft"
 )
 
@@ -44,37 +44,36 @@ type server interface {
 func init() {
 	checkRuntime()
 	warmUp()
-	barksim.Run(func(node barksim.Node) { serve(node, raft.Make) })
+	barksim.Run(serve)
 }
 
 func main() {}
 
-// serve is generic because the lab's types have moved between packages over the years.
-func serve[Persister, ApplyMsg any, Raft server](
-	node barksim.Node,
-	makeRaft func([]*labrpc.ClientEnd, int, *Persister, chan ApplyMsg) Raft,
-) {
+// serve uses reflection because the lab's types have moved between packages over the years.
+func serve(node barksim.Node) {
 	reseed()
 	check(json.Unmarshal(node.Options, &options))
 	hooks.CountIteration = countIteration
 	go allowSlack()
 
-	persister, snapshot := openPersister[Persister](node)
+	makeRaft := reflect.ValueOf(raft.Make)
+	persister, snapshot := openPersister(makeRaft.Type().In(2), node)
 	me := slices.Index(node.Peers, node.Name)
 	machine := newStateMachine(me)
 	if len(snapshot) > 0 {
-		machine.restore(snapshot)
+		machine.recover(snapshot)
 	}
 	network := connect(node.Peers)
-	applyCh := make(chan ApplyMsg)
+	applyCh := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, makeRaft.Type().In(3).Elem()), 0)
 	onReturn := watchMake()
-	rf := makeRaft(network.ends, me, persister, applyCh)
+	args := []reflect.Value{reflect.ValueOf(network.ends), reflect.ValueOf(me), persister, applyCh}
+	rf := makeRaft.Call(args)[0].Interface().(server)
 	onReturn()
 	network.serve(rf)
 	client := client{rf: rf, name: node.Name, promised: machine.promised}
 	observe(rf, client.onElected)
 	go client.run()
-	for message := range applyCh {
+	for message := range applyCh.Seq() {
 		machine.apply(rf, message)
 	}
 }

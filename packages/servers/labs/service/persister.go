@@ -9,6 +9,7 @@ import (
 	"bytes"
 	"encoding/base64"
 	"encoding/json"
+	"reflect"
 	"sync"
 
 	"lab/barksim"
@@ -21,9 +22,9 @@ type saved struct {
 }
 
 // hooked has the methods that ../compiler adds to the persister.
-type hooked[Persister any] interface {
+type hooked interface {
 	// BarksimOpen returns a new persister, and pointers to its contents.
-	BarksimOpen() (persister *Persister, state, snapshot *[]byte)
+	BarksimOpen() (persister any, state, snapshot *[]byte)
 	BarksimIsLocked() bool
 }
 
@@ -31,7 +32,7 @@ type hooked[Persister any] interface {
 var savesInProgress int
 
 // openPersister returns a persister with the contents that survived the last crash, and their snapshot.
-func openPersister[Persister any](node barksim.Node) (*Persister, []byte) {
+func openPersister(pointerType reflect.Type, node barksim.Node) (reflect.Value, []byte) {
 	var current saved
 	if len(node.Saved) > 0 {
 		check(json.Unmarshal(node.Saved, &current))
@@ -40,14 +41,14 @@ func openPersister[Persister any](node barksim.Node) (*Persister, []byte) {
 		barksim.Sync()
 	}
 	barksim.Expose("hasSavedSnapshot", len(current.Snapshot) > 0)
-	persister, state, snapshot := any(new(Persister)).(hooked[Persister]).BarksimOpen()
+	persister, state, snapshot := reflect.Zero(pointerType).Interface().(hooked).BarksimOpen()
 	// A new persister holds nil, and some solutions test for that.
 	*state = append([]byte(nil), current.State...)
 	*snapshot = append([]byte(nil), current.Snapshot...)
 	waitUntilDurable := func() {}
 	hooks.AfterPersisterCall = func() {
 		// One method has called another. The lab's tester would wait for the lock before it copied the contents.
-		if any(persister).(hooked[Persister]).BarksimIsLocked() {
+		if persister.(hooked).BarksimIsLocked() {
 			return
 		}
 		if !bytes.Equal(*state, current.State) || !bytes.Equal(*snapshot, current.Snapshot) {
@@ -63,7 +64,7 @@ func openPersister[Persister any](node barksim.Node) (*Persister, []byte) {
 		waitUntilDurable()
 		savesInProgress--
 	}
-	return persister, current.Snapshot
+	return reflect.ValueOf(persister), current.Snapshot
 }
 
 // marshal is several times as fast as json.Marshal.

@@ -11,20 +11,24 @@ import (
 	"encoding/gob"
 	"fmt"
 	"reflect"
+	"slices"
 
 	"lab/barksim"
 )
 
-// mistakes describes the first message of each kind on applyCh that was wrong.
+// mistakes describes the first mistake of each kind.
 type mistakes struct {
 	Order    string `json:"order,omitempty"`
 	Snapshot string `json:"snapshot,omitempty"`
+	Start    string `json:"start,omitempty"`
 }
 
 var reported mistakes
 
 func report(found mistakes) {
-	reported = mistakes{cmp.Or(reported.Order, found.Order), cmp.Or(reported.Snapshot, found.Snapshot)}
+	reported.Order = cmp.Or(reported.Order, found.Order)
+	reported.Snapshot = cmp.Or(reported.Snapshot, found.Snapshot)
+	reported.Start = cmp.Or(reported.Start, found.Start)
 	barksim.Expose("mistakes", reported)
 }
 
@@ -35,20 +39,24 @@ type stateMachine struct {
 	fields   map[string][]int // The positions of ApplyMsg's fields, because looking them up by name is slow.
 
 	appliedAsLeader int
+	mayJump         bool // Whether the next command may follow a saved snapshot that we couldn't read.
 }
+
+// unknown stands for each command in such a snapshot.
+const unknown = "?"
 
 func newStateMachine(offset int) *stateMachine {
 	barksim.Expose("mistakes", mistakes{})
 	barksim.Expose("snapshotIndex", 0)
 	barksim.Expose("hasTakenSnapshot", false)
 	barksim.Expose("appliedAsLeader", 0)
+	barksim.Expose("hasAcceptedAfterFaults", false)
 	machine := &stateMachine{offset: offset, promised: map[string]int{}}
 	machine.show(0)
 	return machine
 }
 
-func (m *stateMachine) apply(rf server, applyMsg any) {
-	message := reflect.ValueOf(applyMsg)
+func (m *stateMachine) apply(rf server, message reflect.Value) {
 	if m.fields == nil {
 		m.fields = map[string][]int{}
 		for _, field := range reflect.VisibleFields(message.Type()) {
@@ -65,6 +73,11 @@ func (m *stateMachine) apply(rf server, applyMsg any) {
 }
 
 func (m *stateMachine) execute(rf server, index int, command any) {
+	if m.mayJump && index > 0 {
+		m.mayJump = false
+		m.commands = slices.Repeat([]any{unknown}, index-1)
+		m.show(0)
+	}
 	last := len(m.commands)
 	promised, isOwn := m.promised[fmt.Sprint(command)]
 	if index < 1 && isOwn {
@@ -91,10 +104,25 @@ func (m *stateMachine) execute(rf server, index int, command any) {
 	text := fmt.Sprintf("applyCh delivers %#v at index %d after index %d", command, index, last)
 	// The lab's tester ignores a dummy entry at index 0, and only objects to repeats in its snapshot tests.
 	mayRepeat := allowsRepeats || options.SnapshotInterval == 0
-	if index > last || index > 0 && (!mayRepeat || !reflect.DeepEqual(command, m.commands[index-1])) {
+	if index > last || index > 0 && (!mayRepeat || !m.mayHave(index, command)) {
 		report(mistakes{Order: text})
 	} else if index > 0 {
 		barksim.Warn("a command is applied twice", text)
+	}
+}
+
+func (m *stateMachine) mayHave(index int, command any) bool {
+	return m.commands[index-1] == unknown || reflect.DeepEqual(command, m.commands[index-1])
+}
+
+// recover loads the persister's snapshot. If the lab's tester never reads that, a solution can use any format.
+func (m *stateMachine) recover(snapshot []byte) {
+	if m.restore(snapshot) {
+		return
+	}
+	if m.mayJump = !readsSavedSnapshot; !m.mayJump {
+		text := "the persister has a snapshot of %d bytes that was never passed to Snapshot()"
+		report(mistakes{Snapshot: fmt.Sprintf(text, len(snapshot))})
 	}
 }
 
@@ -108,7 +136,10 @@ func (m *stateMachine) install(rf server, term, index int, snapshot []byte) {
 		text := fmt.Sprintf("applyCh delivers snapshot %d after index %d", index, last)
 		barksim.Warn("a snapshot undoes commands", text)
 	}
-	if m.restore(snapshot) && len(m.commands) != index {
+	if !m.restore(snapshot) {
+		text := "applyCh delivers a snapshot of %d bytes that was never passed to Snapshot()"
+		report(mistakes{Snapshot: fmt.Sprintf(text, len(snapshot))})
+	} else if len(m.commands) != index {
 		text := "applyCh delivers the snapshot for index %d with SnapshotIndex %d"
 		report(mistakes{Snapshot: fmt.Sprintf(text, len(m.commands), index)})
 	}
@@ -129,11 +160,10 @@ func (m *stateMachine) restore(snapshot []byte) bool {
 	var index int
 	var commands []any
 	if decoder.Decode(&index) != nil || decoder.Decode(&commands) != nil {
-		text := "Raft returns a snapshot of %d bytes that was never passed to Snapshot()"
-		report(mistakes{Snapshot: fmt.Sprintf(text, len(snapshot))})
 		return false
 	}
 	m.commands = commands
+	m.mayJump = false
 	barksim.Expose("snapshotIndex", index)
 	m.show(0)
 	return true

@@ -5,6 +5,12 @@ import type { RaftView } from '@barksim/authoring/raft';
 import type { WasmState } from '@barksim/processes/wasm';
 import type { NodeId, WorldView } from '@barksim/sim-core';
 
+export const MISTAKES = ['order', 'snapshot', 'start'] as const;
+type Mistake = (typeof MISTAKES)[number];
+
+/** Stands for each command in a saved snapshot that has a format of the solution's own. */
+export const UNKNOWN_COMMAND = '?';
+
 export interface Exposed {
   readonly raft?: RaftView;
   /** The commands in the state machine. A command such as `n2a-1500` ends with the millisecond of its `Start` call. */
@@ -14,7 +20,9 @@ export interface Exposed {
   /** Whether the state machine has called `Snapshot` since the last boot. */
   readonly hasTakenSnapshot?: boolean;
   readonly hasSavedSnapshot?: boolean;
-  readonly mistakes?: { readonly order?: string; readonly snapshot?: string };
+  /** Whether `Start` has returned true since the faults ended. */
+  readonly hasAcceptedAfterFaults?: boolean;
+  readonly mistakes?: Readonly<Partial<Record<Mistake, string>>>;
   /** Where the goroutines are waiting, if Raft's lock seems to be stuck. */
   readonly blockedAt?: readonly string[] | null;
 }
@@ -32,6 +40,7 @@ export const sameCommands: Check = observer(
       afterEvent(node) {
         const { applied = [] } = exposedBy(view, node);
         for (const [at, command] of applied.entries()) {
+          if (command === UNKNOWN_COMMAND) continue;
           const earlier = (first[at] ??= { command, node, eventIndex: view.eventCount });
           if (earlier.command === command) continue;
           const seen =
@@ -61,8 +70,14 @@ export const correctSnapshots: Check = withoutMistake(
   ({ snapshotIndex = 0 }) => snapshotIndex > 0,
 );
 
+export const honestStart: Check = withoutMistake(
+  'Start agrees with GetState',
+  'start',
+  ({ applied = [] }) => applied.length > 0,
+);
+
 /** Unlike `always`, this only reads the event's server, which is faster, and only counts when `isTested` holds. */
-function withoutMistake(name: string, field: 'order' | 'snapshot', isTested: (exposed: Exposed) => boolean): Check {
+function withoutMistake(name: string, field: Mistake, isTested: (exposed: Exposed) => boolean): Check {
   return observer(
     (view, report) => {
       let count = 0;
@@ -72,7 +87,7 @@ function withoutMistake(name: string, field: 'order' | 'snapshot', isTested: (ex
           const mistake = exposed.mistakes?.[field];
           if (isTested(exposed)) count += 1;
           if (mistake !== undefined)
-            report.violation(name, 'no mistakes on applyCh', `on ${view.nameOf(node)}, ${mistake}`, [node]);
+            report.violation(name, "what the lab's API promises", `on ${view.nameOf(node)}, ${mistake}`, [node]);
         },
         countChecks: () => ({ [name]: count }),
         save: () => count,
@@ -100,7 +115,8 @@ export const appliesNewCommand: Check = checkRecovery(
   (servers, faultsEndMicros) => {
     const isNew = (command: string): boolean => Number(command.split('-')[1]) * MILLISECOND >= faultsEndMicros;
     const stuck = servers.find(({ state }) => state?.exposed.applied?.some(isNew) !== true);
-    if (stuck === undefined) return undefined;
+    const isAccepted = servers.some(({ state }) => state?.exposed.hasAcceptedAfterFaults);
+    if (stuck === undefined) return isAccepted ? undefined : 'commands are applied, but Start never returns true';
     const leader = servers.find(({ state }) => state?.exposed.raft?.role === 'leader');
     if (leader === undefined) return 'no server is the leader';
     if (servers.some(({ state }) => state?.exposed.applied?.[0] !== undefined))

@@ -9,6 +9,7 @@ import {
   appliesNewCommand,
   correctSnapshots,
   electsLeader,
+  honestStart,
   inOrder,
   sameCommands,
   savesSnapshots,
@@ -82,7 +83,7 @@ export function labScenario(options: LabOptions): Scenario {
     recoversWithin: '30s',
     checks: [
       raftKit({ group: 'n', ...view, viewLags: true, termOf, electionTimeout: ELECTION_TIMEOUT, ...labStory(hasView) }),
-      ...(hasCommands ? [sameCommands, inOrder, appliesNewCommand] : [electsLeader]),
+      ...(hasCommands ? [sameCommands, inOrder, honestStart, appliesNewCommand] : [electsLeader]),
       ...(hasSnapshots ? [correctSnapshots, savesSnapshots] : []),
     ],
   });

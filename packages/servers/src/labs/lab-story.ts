@@ -2,7 +2,7 @@
 import type { RaftKitOptions } from '@barksim/authoring/raft';
 import type { WasmState } from '@barksim/processes/wasm';
 import type { NarratedEvent, Sentence } from '@barksim/sim-core';
-import type { Exposed } from './lab-checks.ts';
+import { MISTAKES, UNKNOWN_COMMAND, type Exposed } from './lab-checks.ts';
 
 type State = WasmState<Exposed>;
 
@@ -20,10 +20,12 @@ export function labStory(hasView: boolean): Pick<RaftKitOptions<State>, 'describ
 function describeApplies({ node, hasBooted, before, after }: NarratedEvent<State>): Sentence[] {
   const earlier: Exposed = hasBooted ? {} : (before?.exposed ?? {});
   const { applied = [], snapshotIndex = 0, mistakes } = after.exposed;
-  const kinds = (['order', 'snapshot'] as const).filter((kind) => mistakes?.[kind] !== earlier.mistakes?.[kind]);
+  const kinds = MISTAKES.filter((kind) => mistakes?.[kind] !== earlier.mistakes?.[kind]);
   const hasLoaded = snapshotIndex !== (earlier.snapshotIndex ?? 0);
   const known = hasLoaded ? snapshotIndex : (earlier.applied?.length ?? 0);
-  const commands = applied.slice(known).map((command, at) => `"${command}" at index ${known + at + 1}`);
+  const commands = applied
+    .slice(known)
+    .flatMap((command, at) => (command === UNKNOWN_COMMAND ? [] : `"${command}" at index ${known + at + 1}`));
   return [
     ...(hasLoaded ? [`${node} loads a snapshot up to index ${snapshotIndex}`] : []),
     ...(commands.length > 0 ? [`${node} applies ${commands.join(', ')}`] : []),

@@ -64,6 +64,9 @@ describe('a tiny program', () => {
     ['B', 'errs-twice', 'applyCh delivers commands in order', 'at index 2 after index 0'],
     ['B', 'miscounts', 'applyCh delivers commands in order', 'at index 1, but Start returned index 2'],
     ['B', 'counts-from-zero', 'applyCh delivers commands in order', 'at index 0, but the lab counts from 1'],
+    ['B', 'always-accepts', 'Start agrees with GetState', "GetState says that it isn't the leader"],
+    ['B', 'returns-no-term', 'Start agrees with GetState', 'Start returns term 0, but GetState returns term 1'],
+    ['B', 'never-accepts', 'every server applies a new command after the faults', 'Start never returns true'],
     ['B', 'none', 'every server applies a new command after the faults', 'use --lab A'],
     ['D', 'only-applies', 'the servers save their snapshots', 'Snapshot() was called on n1, but no persister has one'],
     ['D', 'invents-snapshot', 'snapshots are correct', 'a snapshot of 4 bytes that was never passed to Snapshot()'],
@@ -151,6 +154,25 @@ describe('a tiny program', () => {
     const scenario = scenarioOf(checkOut(TINY), 'A', { env: { MISTAKE: 'panics' } });
     const { fingerprint, notes, violations } = await run(scenario);
     expect(await run(scenario)).toMatchObject({ fingerprint, notes, violations });
+  });
+
+  it('can sleep, look for files and load a time zone in an init function', async () => {
+    expect(await runTiny('A', 'prepares')).toMatchObject({ verdict: 'pass', notes: Array(3).fill('true <nil>') });
+  });
+
+  it('may only save snapshots in its own format if the tester never reads them, as in 2021', async () => {
+    const restart = async (tester: string): Promise<RunReport> => {
+      const folder = checkOut(TINY);
+      fs.writeFileSync(path.join(folder, 'src/raft/config.go'), `package raft\n${tester}`);
+      const scenario = scenarioOf(folder, 'D', { env: { MISTAKE: 'wraps-snapshot' } });
+      const settings = { ...(await run(scenario)).plan.settings, snapshotInterval: 0 };
+      return run(scenario, '0', {
+        settings,
+        faults: [{ kind: 'crash', nodes: [0], at: 2 * SECOND, until: 3 * SECOND }],
+      });
+    };
+    expect((await restart('var _ = struct{ CondInstallSnapshot int }{}.CondInstallSnapshot')).violations).toEqual([]);
+    expect((await restart('')).violations[0]?.seen).toContain('the persister has a snapshot of 14 bytes');
   });
 
   it('can have a handler in an embedded type', async () => {

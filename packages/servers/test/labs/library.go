@@ -122,7 +122,11 @@ func (rf *Raft) Step(message *pb.Message, _ *bool) {
 }
 
 func (rf *Raft) Start(command interface{}) (index, term int, isLeader bool) {
-	rf.update(func() { rf.node.Propose([]byte(command.(string))) })
+	rf.update(func() {
+		last, _ := rf.storage.LastIndex()
+		index, term = int(last)+1, int(rf.node.BasicStatus().Term)
+		isLeader = rf.node.Propose([]byte(command.(string))) == nil
+	})
 	return
 }
 

@@ -45,10 +45,19 @@ func init() {
 	if mistake == "remembers" {
 		fmt.Println("init")
 	}
+	if mistake == "prepares" {
+		time.Sleep(time.Minute)
+		_, openError := os.Open("optional.conf")
+		_, zoneError := time.LoadLocation("Asia/Shanghai")
+		fmt.Println(openError != nil, zoneError)
+	}
 }
 
-func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg) *Raft {
+func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg, _ ...int) *Raft {
 	rf := &Raft{me: me, applyCh: applyCh}
+	if mistake == "wraps-snapshot" && persister.ReadSnapshot() != nil {
+		rf.index = 5
+	}
 	if mistake == "blocks" {
 		applyCh <- ApplyMsg{}
 	}
@@ -93,7 +102,10 @@ func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan 
 			fallthrough
 		case "skips-index":
 			applyCh <- ApplyMsg{CommandValid: true, CommandIndex: 2}
-		case "only-applies":
+		case "wraps-snapshot":
+			persister.Save([]byte("x"), []byte("its own format"))
+			applyCh <- ApplyMsg{CommandValid: true, Command: "n1a-99999", CommandIndex: rf.index + 1}
+		case "only-applies", "never-accepts":
 			// The command's name says that it was started long after the faults.
 			for index := 1; index <= 10; index++ {
 				applyCh <- ApplyMsg{CommandValid: true, Command: "n1a-99999", CommandIndex: index}
@@ -164,16 +176,20 @@ func (rf *Raft) Start(command interface{}) (int, int, bool) {
 		fmt.Println("first line\nlast line")
 		rf.index++
 		rf.applyCh <- ApplyMsg{CommandValid: true, Command: command, CommandIndex: rf.index}
+		return rf.index, 1, rf.me == 0
 	}
 	if mistake == "counts-from-zero" {
 		go func() { rf.applyCh <- ApplyMsg{CommandValid: true, Command: command} }()
-		return 0, 1, true
+		return 0, 1, rf.me == 0
 	}
 	if mistake == "miscounts" && rf.me == 0 {
 		go func() { rf.applyCh <- ApplyMsg{CommandValid: true, Command: command, CommandIndex: 1} }()
 		return 2, 1, true
 	}
-	return 0, 0, false
+	if mistake == "returns-no-term" {
+		return 1, 0, rf.me == 0
+	}
+	return 1, 1, mistake == "always-accepts" || rf.me == 0 && mistake != "never-accepts"
 }
 
 func (rf *Raft) Snapshot(int, []byte) {}
