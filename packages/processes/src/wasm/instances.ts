@@ -32,7 +32,7 @@ export interface Image {
 
 /** Clearing more memory than this takes longer than creating an instance. */
 const MAX_RECYCLED_BYTES = 64 * 1024 * 1024;
-/** Go remembers the memory's size from `_initialize`. With less, every boot would grow it. Unused pages cost nothing. */
+/** Go remembers the memory's size from `_initialize`. With less, every boot would grow it. Unused pages are free. */
 const RESERVED_BYTES = 32 * 1024 * 1024;
 const PAGE_BYTES = 64 * 1024;
 
