@@ -42,6 +42,8 @@ type SystemCall = (caller: Caller, ...args: number[]) => number;
 const SUCCESS = 0;
 const TRY_AGAIN = 6;
 const BAD_DESCRIPTOR = 8;
+const NO_SUCH_FILE = 44;
+const CREATE = 1;
 const WALL_CLOCK = 0;
 const OUTPUT_DESCRIPTORS = [1, 2];
 const IDLE_DESCRIPTOR = 3;
@@ -81,6 +83,10 @@ function writeNanos(view: DataView, at: number, micros: Micros, extraNanos: numb
 const ignoreForOutput: SystemCall = (_caller, descriptor) =>
   OUTPUT_DESCRIPTORS.includes(descriptor) ? SUCCESS : BAD_DESCRIPTOR;
 
+function refuse(name: string): never {
+  throw new Error(`the WASI function ${name} is not simulated: to use the disk or network, call barksim's emit()`);
+}
+
 const emit: SystemCall = (caller, at, size) => {
   caller.emit(at, size);
   return SUCCESS;
@@ -88,10 +94,7 @@ const emit: SystemCall = (caller, at, size) => {
 
 /** Returns the function that a module imports under `name`, which is either barksim's `emit` or a part of WASI. */
 export function findImport(name: string): SystemCall {
-  const refuse = (): never => {
-    throw new Error(`the WASI function ${name} is not simulated: to use the disk or network, call barksim's emit()`);
-  };
-  return name === 'emit' ? emit : (SYSTEM_CALLS[name] ?? refuse);
+  return name === 'emit' ? emit : (SYSTEM_CALLS[name] ?? (() => refuse(name)));
 }
 
 const SYSTEM_CALLS: Readonly<Record<string, SystemCall>> = {
@@ -110,8 +113,9 @@ const SYSTEM_CALLS: Readonly<Record<string, SystemCall>> = {
   // Reports that there are no preopened directories.
   fd_prestat_get: () => BAD_DESCRIPTOR,
   // Go tries these anyway, for example to look for optional system files.
-  path_open: () => BAD_DESCRIPTOR,
-  path_filestat_get: () => BAD_DESCRIPTOR,
+  path_open: (_caller, _directory, _lookupFlags, _path, _length, flags) =>
+    (flags & CREATE) === 0 ? NO_SUCH_FILE : refuse('path_open'),
+  path_filestat_get: () => NO_SUCH_FILE,
   fd_close: ignoreForOutput,
   fd_sync: ignoreForOutput,
   fd_filestat_get(caller, descriptor, at) {

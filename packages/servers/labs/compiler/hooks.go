@@ -49,7 +49,7 @@ func (ps *Persister) BarksimIsLocked() bool {
 // findings describes the checkout as a whole.
 type findings struct {
 	hasCall, hasPersister, hasTester bool
-	canBeAsked                       bool // Whether Raft has the method CondInstallSnapshot.
+	canBeAsked                       bool // Whether there is a method named CondInstallSnapshot.
 
 	// These tell us which year's rules the lab's tester follows.
 	asksToInstall  bool // Until 2022, it calls CondInstallSnapshot.
@@ -98,7 +98,7 @@ func addHooks(r request) (map[string]string, error) {
 		return nil, errors.New("cannot find the type Persister: expected the fields mu, raftstate and snapshot")
 	}
 	if found.canBeAsked && !found.hasTester {
-		return nil, errors.New("cannot tell whether to call CondInstallSnapshot: expected the lab's tester in " + r.Raft)
+		return nil, fmt.Errorf("cannot tell whether to call CondInstallSnapshot: expected %s/config.go", r.Raft)
 	}
 	allowsRepeats := found.asksToInstall && !found.ingestsInOrder
 	rules := fmt.Sprintf(testerRules, found.asksToInstall, allowsRepeats, found.keepsArgsType)
@@ -159,7 +159,7 @@ func (e *editor) visitFunction(function *ast.FuncDecl) {
 	if receiver == "Persister" {
 		e.insert(start, " defer barksimhooks.AfterPersisterCall();")
 	}
-	e.canBeAsked = e.canBeAsked || receiver == "Raft" && function.Name.Name == "CondInstallSnapshot"
+	e.canBeAsked = e.canBeAsked || function.Name.Name == "CondInstallSnapshot"
 	if receiver != "" && function.Name.Name == "Start" && !e.isLabrpc {
 		e.appendix += fmt.Sprintf("\nfunc init() { barksimhooks.AddCandidate((*%s)(nil)) }\n", receiver)
 	}

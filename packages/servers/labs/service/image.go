@@ -5,8 +5,8 @@ package main
 // This file lets barksim run the init functions once for each server, and start every boot from an image of the result.
 // See packages/processes/src/wasm/instances.ts.
 //
-// It uses private names of Go's runtime, but no struct layouts. If a release removes one, either the linker or
-// checkRuntime notices.
+// It uses private names of Go's runtime, but no struct layouts. If a release removes one that matters, either the
+// linker or checkRuntime notices.
 
 import (
 	"encoding/json"

@@ -41,6 +41,9 @@ type server interface {
 	Snapshot(index int, snapshot []byte)
 }
 
+// This makes the compiler check the API, which serve only reaches through reflection.
+func _() server { return raft.Make(nil, 0, nil, nil) }
+
 func init() {
 	checkRuntime()
 	warmUp()

@@ -42,7 +42,7 @@ type stateMachine struct {
 	mayJump         bool // Whether the next command may follow a saved snapshot that we couldn't read.
 }
 
-// unknown stands for each command in such a snapshot.
+// unknown stands for each command in a saved snapshot that we can't read.
 const unknown = "?"
 
 func newStateMachine(offset int) *stateMachine {

@@ -8,7 +8,7 @@ import type { NodeId, WorldView } from '@barksim/sim-core';
 export const MISTAKES = ['order', 'snapshot', 'start'] as const;
 type Mistake = (typeof MISTAKES)[number];
 
-/** Stands for each command in a saved snapshot that has a format of the solution's own. */
+/** Stands for each command in a saved snapshot that is in the solution's own format. */
 export const UNKNOWN_COMMAND = '?';
 
 export interface Exposed {
@@ -40,7 +40,11 @@ export const sameCommands: Check = observer(
       afterEvent(node) {
         const { applied = [] } = exposedBy(view, node);
         for (const [at, command] of applied.entries()) {
-          if (command === UNKNOWN_COMMAND) continue;
+          if (command === UNKNOWN_COMMAND) {
+            if (first[at] !== undefined) continue;
+            const seen = `${view.nameOf(node)} skips index ${at + 1}, which no server has applied`;
+            return report.violation(AGREEMENT, 'a restarted server continues after its snapshot', seen, [node]);
+          }
           const earlier = (first[at] ??= { command, node, eventIndex: view.eventCount });
           if (earlier.command === command) continue;
           const seen =
@@ -59,25 +63,34 @@ export const sameCommands: Check = observer(
   { [AGREEMENT]: 'disagreement' },
 );
 
-export const inOrder: Check = withoutMistake(
-  'applyCh delivers commands in order',
-  'order',
-  ({ applied = [] }) => applied.length > 0,
-);
-export const correctSnapshots: Check = withoutMistake(
-  'snapshots are correct',
-  'snapshot',
-  ({ snapshotIndex = 0 }) => snapshotIndex > 0,
-);
+interface MistakeCheck {
+  readonly name: string;
+  readonly expected: string;
+  readonly isTested: (exposed: Exposed) => boolean;
+}
 
-export const honestStart: Check = withoutMistake(
-  'Start agrees with GetState',
-  'start',
-  ({ applied = [] }) => applied.length > 0,
-);
+const hasApplied = ({ applied = [] }: Exposed): boolean => applied.length > 0;
+
+export const inOrder: Check = withoutMistake('order', {
+  name: 'applyCh delivers commands in order',
+  expected: 'each command arrives once, at the next index, which is the one that Start returned',
+  isTested: hasApplied,
+});
+
+export const correctSnapshots: Check = withoutMistake('snapshot', {
+  name: 'snapshots are correct',
+  expected: 'a snapshot keeps the bytes and the index that were passed to Snapshot()',
+  isTested: ({ snapshotIndex = 0 }) => snapshotIndex > 0,
+});
+
+export const honestStart: Check = withoutMistake('start', {
+  name: 'Start agrees with GetState',
+  expected: 'only the leader accepts a command, and it returns its current term',
+  isTested: hasApplied,
+});
 
 /** Unlike `always`, this only reads the event's server, which is faster, and only counts when `isTested` holds. */
-function withoutMistake(name: string, field: Mistake, isTested: (exposed: Exposed) => boolean): Check {
+function withoutMistake(field: Mistake, { name, expected, isTested }: MistakeCheck): Check {
   return observer(
     (view, report) => {
       let count = 0;
@@ -86,8 +99,7 @@ function withoutMistake(name: string, field: Mistake, isTested: (exposed: Expose
           const exposed = exposedBy(view, node);
           const mistake = exposed.mistakes?.[field];
           if (isTested(exposed)) count += 1;
-          if (mistake !== undefined)
-            report.violation(name, "what the lab's API promises", `on ${view.nameOf(node)}, ${mistake}`, [node]);
+          if (mistake !== undefined) report.violation(name, expected, `on ${view.nameOf(node)}, ${mistake}`, [node]);
         },
         countChecks: () => ({ [name]: count }),
         save: () => count,

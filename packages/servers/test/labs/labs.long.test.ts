@@ -161,17 +161,19 @@ describe('a tiny program', () => {
   });
 
   it('may only save snapshots in its own format if the tester never reads them, as in 2021', async () => {
-    const restart = async (tester: string): Promise<RunReport> => {
+    const restart = async (tester: string, mistake = 'wraps-snapshot'): Promise<RunReport> => {
       const folder = checkOut(TINY);
       fs.writeFileSync(path.join(folder, 'src/raft/config.go'), `package raft\n${tester}`);
-      const scenario = scenarioOf(folder, 'D', { env: { MISTAKE: 'wraps-snapshot' } });
+      const scenario = scenarioOf(folder, 'D', { env: { MISTAKE: mistake } });
       const settings = { ...(await run(scenario)).plan.settings, snapshotInterval: 0 };
       return run(scenario, '0', {
         settings,
         faults: [{ kind: 'crash', nodes: [0], at: 2 * SECOND, until: 3 * SECOND }],
       });
     };
-    expect((await restart('var _ = struct{ CondInstallSnapshot int }{}.CondInstallSnapshot')).violations).toEqual([]);
+    const oldTester = 'var _ = struct{ CondInstallSnapshot int }{}.CondInstallSnapshot';
+    expect((await restart(oldTester)).violations).toEqual([]);
+    expect((await restart(oldTester, 'wraps-and-skips')).violations[0]?.seen).toContain('n1 skips index 2');
     expect((await restart('')).violations[0]?.seen).toContain('the persister has a snapshot of 14 bytes');
   });
 
@@ -193,7 +195,7 @@ describe('a tiny program', () => {
 
   it("loses unexported fields and zero values in a call, but keeps an interface's type", async () => {
     const { notes } = await runTiny('A', 'calls');
-    expect([...new Set(notes)]).toEqual(['{7 0 text}', '{7 0 1s}', '{7 0 1m0s}']);
+    expect([...new Set(notes)]).toEqual(['{7 0 text}', '{7 0 {1}}', '{7 0 {2}}']);
   });
 });
 
@@ -267,6 +269,11 @@ describe('a checkout', () => {
     const persister = read('checkout/raft/persister.go').replace('package raft', imports);
     fs.writeFileSync(path.join(folder, 'src/tester1/persister.go'), persister + listener);
     expect((await run(scenarioOf(folder, 'A'))).verdict).toBe('pass');
+  });
+
+  it("doesn't compile if it lacks a part of the API", () => {
+    const folder = checkOut(TINY.replace('func (rf *Raft) Snapshot(', 'func (rf *Raft) Other('));
+    expect(() => scenarioOf(folder, 'A')).toThrow('missing method Snapshot');
   });
 
   it('is refused if it has CondInstallSnapshot, but no tester that shows whether to call it', () => {

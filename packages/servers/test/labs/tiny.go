@@ -31,6 +31,8 @@ type Fields struct {
 	Any    interface{}
 }
 
+type NoOp struct{ Term int }
+
 // Notify isn't an RPC, although it looks like one. gob can't encode its arguments.
 func (rf *Raft) Notify(chan int, *sync.Mutex) {}
 
@@ -49,14 +51,14 @@ func init() {
 		time.Sleep(time.Minute)
 		_, openError := os.Open("optional.conf")
 		_, zoneError := time.LoadLocation("Asia/Shanghai")
-		fmt.Println(openError != nil, zoneError)
+		fmt.Println(os.IsNotExist(openError), zoneError)
 	}
 }
 
 func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg, _ ...int) *Raft {
 	rf := &Raft{me: me, applyCh: applyCh}
-	if mistake == "wraps-snapshot" && persister.ReadSnapshot() != nil {
-		rf.index = 5
+	if persister.ReadSnapshot() != nil {
+		rf.index = map[string]int{"wraps-snapshot": 1, "wraps-and-skips": 5}[mistake]
 	}
 	if mistake == "blocks" {
 		applyCh <- ApplyMsg{}
@@ -102,7 +104,7 @@ func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan 
 			fallthrough
 		case "skips-index":
 			applyCh <- ApplyMsg{CommandValid: true, CommandIndex: 2}
-		case "wraps-snapshot":
+		case "wraps-snapshot", "wraps-and-skips":
 			persister.Save([]byte("x"), []byte("its own format"))
 			applyCh <- ApplyMsg{CommandValid: true, Command: "n1a-99999", CommandIndex: rf.index + 1}
 		case "only-applies", "never-accepts":
@@ -146,10 +148,11 @@ func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan 
 			file.Stat()
 			file.Close()
 		case "calls":
-			gob.Register(time.Second)
-			for _, value := range []interface{}{"text", time.Second, time.Minute} {
+			gob.Register(NoOp{})
+			// Only the first message with a NoOp would describe it, and the second goes to another server.
+			for at, value := range []interface{}{"text", NoOp{1}, NoOp{2}} {
 				reply := Fields{Zero: 7}
-				peers[me].Call("Raft.Echo", Fields{hidden: 1, Any: value}, &reply)
+				peers[at].Call("Raft.Echo", Fields{hidden: 1, Any: value}, &reply)
 				fmt.Println(reply)
 			}
 		}
