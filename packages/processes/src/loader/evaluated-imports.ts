@@ -30,12 +30,14 @@ export function redirectEvaluatedImports(code: string): string {
 /** Creates a module's replacement for the `Function` constructor. */
 export function createFunctionConstructor(importDynamically: (specifier: string) => unknown): unknown {
   // Not an arrow function, because modules call it with `new`.
-  return function createFunction(...texts: string[]): unknown {
+  return function createFunction(...texts: unknown[]): unknown {
+    // Rewrite first. V8 would cache the original as this module's code, whose `import()` loads real modules.
+    const rewritten = texts.map((text) => String(text).replace(IMPORT_CALL, DYNAMIC_IMPORT));
     // oxlint-disable-next-line typescript/no-implied-eval -- the program itself called `Function`
-    const created = new Function(...texts);
+    const created = new Function(...rewritten);
     const code = Function.prototype.toString.call(created);
-    if (code.search(IMPORT_CALL) < 0) return created;
+    if (!code.includes(DYNAMIC_IMPORT)) return created;
     // oxlint-disable-next-line typescript/no-implied-eval -- as above
-    return new Function(DYNAMIC_IMPORT, `return ${code.replace(IMPORT_CALL, DYNAMIC_IMPORT)}`)(importDynamically);
+    return new Function(DYNAMIC_IMPORT, `return ${code}`)(importDynamically);
   };
 }
