@@ -5,9 +5,12 @@
  * Assumes that `write` and `writeSync` take the same arguments, and that the only function passed to `init` is the
  * callback.
  */
+import { Gzip } from 'node:zlib';
 import { findCurrentGuest } from '../guest/current-guest.ts';
 import { callBackLater } from '../guest/thread-pool.ts';
 import { binding } from '../node-internals/private-parts.ts';
+import { internalBinding } from './internal-modules.ts';
+import { IS_LINUX_X64 } from './linux-modules.ts';
 
 type Method = (this: Compressor, ...args: unknown[]) => void;
 
@@ -22,8 +25,10 @@ interface Compressor {
 /** The Node.js callback that each native object invokes after a write. */
 const callbacks = new WeakMap<Compressor, Method>();
 
-function simulate({ init, write }: Compressor): Pick<Compressor, 'init' | 'write'> {
+function simulate(original: Compressor): Partial<Compressor> {
+  const { init, write } = original;
   return {
+    ...(!IS_LINUX_X64 && { writeSync: writingUnixHeaders(original) }),
     init(...args) {
       callbacks.set(this, args.find((each) => typeof each === 'function') as Method);
       init.apply(this, args);
@@ -38,6 +43,23 @@ function simulate({ init, write }: Compressor): Pick<Compressor, 'init' | 'write
       this.onerror = onerror;
       callBackLater(guest, finish);
     },
+  };
+}
+
+const GZIP_SYSTEM_OFFSET = 9;
+const UNIX = 3;
+
+/** Returns a `writeSync` whose gzip headers say that they were written on Unix, as they would on Linux. */
+function writingUnixHeaders({ writeSync }: Compressor): Method {
+  const { owner_symbol: owner } = internalBinding('symbols');
+  const started = new WeakSet<Compressor>();
+  return function (...args) {
+    writeSync.apply(this, args);
+    if (started.has(this) || !(Reflect.get(this, owner) instanceof Gzip)) return;
+    started.add(this);
+    // The first write always outputs the whole header.
+    const [output, offset] = args.slice(4) as [Buffer, number];
+    output[offset + GZIP_SYSTEM_OFFSET] = UNIX;
   };
 }
 

@@ -10,9 +10,9 @@ import { notSimulated } from '../errors/not-simulated.ts';
 import { networkError } from '../errors/system-error.ts';
 import type { Guest } from '../guest/guest.ts';
 import { checkSignal } from '../guest/ipc/signals.ts';
-import { textOf } from '../paths/paths.ts';
 import { ChildProcess, type SpawnOptions } from './child-process.ts';
 import { findNodeCommand } from './command-line.ts';
+import { linuxModule } from '../bindings/linux-modules.ts';
 
 export function createChildProcess(guest: Guest): object {
   // Each process gets its own subclass, because programs patch it.
@@ -21,7 +21,6 @@ export function createChildProcess(guest: Guest): object {
       super(guest);
     }
   }
-  const { getValidatedPath } = internalModule('internal/fs/utils');
   const getEnvPairs = (): string[] => Object.entries(guest.process.env).map(([name, value]) => `${name}=${value}`);
   return copyInternalModule('child_process', {
     process: guest.process,
@@ -34,7 +33,7 @@ export function createChildProcess(guest: Guest): object {
         spawnSync: (options: SyncOptions) => spawnSync(guest, options),
       },
       // Use Linux's paths and signal numbers on every platform.
-      'internal/fs/utils': { getValidatedPath: (...args: unknown[]) => textOf(getValidatedPath(...args)) },
+      'internal/fs/utils': linuxModule('internal/fs/utils'),
       'internal/util': { __proto__: internalModule('internal/util'), convertToValidSignal: checkSignal },
     },
     bindings: { pipe_wrap: {}, process_wrap: { getEnvPairs } },

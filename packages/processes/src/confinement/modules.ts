@@ -38,7 +38,7 @@ const PATH = `
 /** Adds the `Sync` variant of each function name in the list. */
 const withSync = (list: string): string => list.replace(/\S+/g, '$& $&Sync');
 
-export const FILE_CALLS = `
+const FILE_CALLS = `
   access chmod chown copyFile glob lchmod lchown link lstat lutimes mkdir mkdtemp mkdtempDisposable open readdir
   readlink realpath rename rm rmdir stat statfs symlink truncate unlink utimes appendFile readFile writeFile`;
 
@@ -203,11 +203,11 @@ export const MODULES: Readonly<Record<string, Classification>> = {
     passed: `
       MIMEParams MIMEType TextDecoder TextEncoder _errnoException _exceptionWithHostPort _extend aborted callbackify
       convertProcessSignalToExitCode debug debuglog deprecate diff format formatWithOptions getCallSite
-      getSystemErrorMap getSystemErrorMessage getSystemErrorName inherits inspect isArray isBoolean isBuffer isDate
+      inherits inspect isArray isBoolean isBuffer isDate
       isDeepStrictEqual isError isFunction isNull isNullOrUndefined isNumber isObject isPartialDeepStrictEqual
       isPrimitive isRegExp isString isSymbol isUndefined markPromiseAsHandled parseEnv promisify
       stripVTControlCharacters toUSVString transferableAbortController transferableAbortSignal types`,
-    simulated: 'getCallSites parseArgs styleText',
+    simulated: 'getCallSites getSystemErrorMap getSystemErrorMessage getSystemErrorName parseArgs styleText',
     refused: 'debounce log setTraceSigInt throttle',
   },
   'util/types': {
@@ -291,7 +291,7 @@ export function copyModule<Module extends object>(module: Module, members: objec
 }
 
 /** Returns a Node.js module that needs no simulation, with any disallowed members replaced by stubs that throw. */
-export function passModule(name: string, module: object = realModule(name)): object {
+export function passModule(name: string, module: object): object {
   if (denialsOf(name).length === 0) return module;
   if (typeof module !== 'function') return denyMembers(name, copyModule(module));
   // Modules such as `events` are functions, which cannot be copied.

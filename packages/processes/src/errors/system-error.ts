@@ -1,6 +1,10 @@
-/** System call errors, with the same messages and properties as in Node.js. */
-import { getSystemErrorMap } from 'node:util';
+/**
+ * System call errors, with the same messages and properties as in Node.js on Linux. Node's own code needs the real
+ * platform's error numbers, so they are only converted when they reach an error.
+ */
+import { getSystemErrorMap, getSystemErrorMessage, getSystemErrorName } from 'node:util';
 import type { DiskError } from '@barksim/sim-core';
+import { findLinuxErrno } from '../node-internals/linux-constants.ts';
 
 const SYSTEM_ERRORS = getSystemErrorMap();
 const numbers = new Map([...SYSTEM_ERRORS].map(([errno, [code]]) => [code, errno]));
@@ -8,10 +12,24 @@ const numbers = new Map([...SYSTEM_ERRORS].map(([errno, [code]]) => [code, errno
 numbers.set('ENOTFOUND', -3008);
 numbers.set('EAI_AGAIN', -3001);
 
-/** Returns the negative errno for an error code such as `ECONNRESET`. */
+/** Returns the real platform's negative errno for a code such as `ECONNRESET`. */
 export function errnoOf(code: string): number {
   return numbers.get(code) ?? -1;
 }
+
+/** Converts an errno of the real platform to the one that a process sees. */
+export function toLinuxErrno(errno: number): number {
+  return findLinuxErrno(SYSTEM_ERRORS.get(errno)?.[0] ?? '') ?? errno;
+}
+
+const LINUX_ERRORS = new Map([...SYSTEM_ERRORS].map(([errno, entry]) => [toLinuxErrno(errno), entry]));
+
+/** Replacements for functions in `node:util`. Node's own deal with invalid and unknown numbers. */
+export const ERROR_LOOKUPS = {
+  getSystemErrorMap: () => new Map([...LINUX_ERRORS].map(([errno, entry]) => [errno, [...entry]])),
+  getSystemErrorName: (errno: number) => LINUX_ERRORS.get(errno)?.[0] ?? getSystemErrorName(errno),
+  getSystemErrorMessage: (errno: number) => LINUX_ERRORS.get(errno)?.[1] ?? getSystemErrorMessage(errno),
+};
 
 interface FileErrorDetails {
   readonly path?: string;
@@ -31,11 +49,11 @@ export function fileError(
   const paths = (path === undefined ? '' : ` '${path}'`) + (dest === undefined ? '' : ` -> '${dest}'`);
   const message = `${code}: ${SYSTEM_ERRORS.get(errno)?.[1]}, ${syscall}${paths}`;
   const error = cause === undefined ? new Error(message) : new Error(message, { cause });
-  return Object.assign(error, { errno, code, syscall }, details);
+  return Object.assign(error, { errno: toLinuxErrno(errno), code, syscall }, details);
 }
 
 /** Creates an error like `connect ECONNREFUSED 10.0.0.1:80`. */
 export function networkError(code: string, syscall: string, address?: string): NodeJS.ErrnoException {
   const error = new Error(`${syscall} ${code}${address === undefined ? '' : ` ${address}`}`);
-  return Object.assign(error, { errno: errnoOf(code), code, syscall });
+  return Object.assign(error, { errno: toLinuxErrno(errnoOf(code)), code, syscall });
 }

@@ -5,6 +5,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { REFUSED } from '@barksim/sim-core';
+import { ignoringErrors } from '../cache-directory.ts';
 import { projectMap } from '../current-project.ts';
 import { memoize } from '../memoize.ts';
 import { overlayOf, toProjectPath, type Build } from '../paths/build-overlay.ts';
@@ -107,8 +108,15 @@ export class Project {
   /** Returns the stats of the real file at this path, even if git ignores it, or undefined if there is none. */
   readonly statusOf = memoize((file: string): fs.Stats | undefined => {
     const host = this.#toInput('status', file);
-    return outsideOfGuests(() => (fs.existsSync(host) ? fs.statSync(host) : undefined));
+    return outsideOfGuests(() => (fs.existsSync(host) && this.isSpelledRight(file) ? fs.statSync(host) : undefined));
   });
+
+  /** Whether Linux would find an existing real file under this path. Other systems ignore case, or allow a `\\`. */
+  isSpelledRight(file: string): boolean {
+    if (!this.#mounts.all.some(([, inside]) => file !== inside && isInside(file, inside))) return true;
+    const { dir, base } = path.posix.parse(file);
+    return hasEntry(path.dirname(this.toHost(file)), base) && this.isSpelledRight(dir);
+  }
 
   /** Returns part of a real file. The caller must not modify the result. */
   read(file: string, offset: number, length: number): Uint8Array {
@@ -220,6 +228,17 @@ export class Project {
       this.covers(file) && this.statusOf(file) !== undefined && !this.#isLocal(toProjectPath(this.#targetOf(file)))
     );
   }
+}
+
+/** The names that were in each real directory when it was last read. */
+const listings = projectMap<string, ReadonlySet<string>>();
+
+function hasEntry(directory: string, name: string): boolean {
+  if (listings.get(directory)?.has(name) === true) return true;
+  // A directory can allow access without allowing a listing.
+  const names = outsideOfGuests(() => ignoringErrors(() => fs.readdirSync(directory))) ?? [name];
+  listings.set(directory, new Set(names));
+  return names.includes(name);
 }
 
 const LARGE_FILE_BYTES = 1 << 20;

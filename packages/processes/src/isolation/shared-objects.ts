@@ -1,8 +1,9 @@
 /** Lists the objects shared by all processes: the global object, classes, prototypes and Node's built-in modules. */
 import { isBuiltin } from 'node:module';
 import { BARKSIM_DIRECTORY } from '../code-coverage/own-sources.ts';
-import { MODULES, realModule } from '../confinement/modules.ts';
+import { MODULES } from '../confinement/modules.ts';
 import { SharedObject } from './shared-object.ts';
+import { linuxModule } from '../bindings/linux-modules.ts';
 
 /** A deprecated module that isn't checked for patches, because loading it prints a warning. */
 const UNLISTED_MODULE = 'punycode';
@@ -65,8 +66,8 @@ export class SharedObjects {
     for (const [name, value] of Object.entries(UNNAMED)) this.#addPrototypes(name, Object.getPrototypeOf(value));
     for (const [name, members] of Object.entries(MODULES)) {
       if (members.passed === undefined || name === UNLISTED_MODULE || !isBuiltin(name)) continue;
-      if (isSharedModule(name)) this.#add(`node:${name}`, name.replace(/.*\//, ''), realModule(name));
-      else this.#addMembers(`node:${name}`, realModule(name) as object);
+      if (isSharedModule(name)) this.#add(`node:${name}`, name.replace(/.*\//, ''), linuxModule(name));
+      else this.#addMembers(`node:${name}`, linuxModule(name) as object);
     }
     for (const [name, value] of Object.entries(simulated)) this.#add(name, name, value);
     this.all = [...this.#byObject.values()];

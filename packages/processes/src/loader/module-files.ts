@@ -175,7 +175,7 @@ export class ModuleFiles {
     const real = startsAtImporter
       ? this.#search(project.toHost(normalized), project.toHost(importer), by)
       : this.#search(project.toHost(targetOf(request, importer)), main, by);
-    if (real === undefined) return undefined;
+    if (real === undefined || !project.isSpelledRight(project.toInside(real))) return undefined;
     return project.mayImport(project.toInside(real), importer) ? this.#note(real) : undefined;
   }
 

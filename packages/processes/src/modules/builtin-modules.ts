@@ -47,6 +47,8 @@ import { createPerfHooks } from './perf-hooks.ts';
 import { defineUndiciClasses } from './undici.ts';
 import { createV8 } from './v8.ts';
 import { createVm } from './vm.ts';
+import { linuxModule } from '../bindings/linux-modules.ts';
+import { ERROR_LOOKUPS } from '../errors/system-error.ts';
 
 const INSIDE_MODULE = 'barksim/inside';
 const SIMULATOR = 'barksim';
@@ -143,7 +145,7 @@ export class BuiltinModules {
     if (MODULES[name]!.passed === undefined) return denyMembers(name, simulated ?? {});
     if (simulated !== undefined) return denyMembers(name, imitateMembers(simulated, realModule(name)));
     if (!isSharedModule(name)) return denyMembers(name, copyModule(realModule(name) as object));
-    return name === 'path' ? passModule(name, path.posix) : passModule(name);
+    return passModule(name, name === 'path' ? path.posix : linuxModule(name));
   }
 }
 
@@ -172,6 +174,7 @@ function createUrl(): object {
 function createUtil(guest: Guest): object {
   const { process } = guest;
   return copyModule(util, {
+    ...ERROR_LOOKUPS,
     getCallSites,
     parseArgs: (config?: util.ParseArgsConfig) =>
       util.parseArgs({ ...config, args: config?.args ?? process.argv.slice(2) }),

@@ -3,6 +3,7 @@ import os from 'node:os';
 import type { Guest } from '../guest/guest.ts';
 import { USER_ID } from '../guest/process/process-credentials.ts';
 import { WORKING_DIRECTORY } from '../guest/project.ts';
+import { linuxModule } from '../bindings/linux-modules.ts';
 
 const GIGABYTE = 2 ** 30;
 
@@ -52,5 +53,5 @@ export function createOs(guest: Guest): object {
   // In Node.js, `${os.hostname}` works without calling the function.
   for (const [name, read] of Object.entries(functions))
     if (Symbol.toPrimitive in Reflect.get(os, name)) Reflect.set(read, Symbol.toPrimitive, () => read());
-  return { ...os, ...functions, EOL: '\n', devNull: '/dev/null' };
+  return { ...linuxModule('os'), ...functions, EOL: '\n', devNull: '/dev/null' };
 }

@@ -8,8 +8,8 @@ export function isPath(name: unknown): name is PathLike {
 }
 
 /**
- * Converts a Windows path, including one from Node's own `fs`, to a simulated path. Simulated paths are POSIX on every
- * platform, so `C:\app\main.js` becomes `/C:/app/main.js`, as in its file URL.
+ * Converts a Windows path to a simulated path. Simulated paths are POSIX on every platform, so
+ * `C:\app\main.js` becomes `/C:/app/main.js`, as in its file URL.
  */
 export function toSimulatedPath(file: string, host = path): string {
   if (host.sep === '/') return file;
@@ -29,7 +29,7 @@ export function toHostPath(file: string, host = path): string {
 /** Converts a string, URL or buffer to a simulated path. */
 export function textOf(name: PathLike | Uint8Array): string {
   if (name instanceof URL) return fileURLToPath(name, { windows: false });
-  return toSimulatedPath(typeof name === 'string' ? name : Buffer.from(name as Uint8Array).toString());
+  return typeof name === 'string' ? name : Buffer.from(name as Uint8Array).toString();
 }
 
 /** Whether `file` is `directory` itself or anything inside it. */

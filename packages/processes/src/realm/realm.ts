@@ -52,6 +52,9 @@ import { MessageChannel, MessagePort } from '../threads/message-port.ts';
 import { DEFINING_FUNCTIONS } from './defining-functions.ts';
 import { denyGlobals } from './denied-globals.ts';
 import { endDiagnosis, startDiagnosis } from './suspects.ts';
+import { internalModule } from '../bindings/internal-modules.ts';
+import { IS_LINUX_X64 } from '../bindings/linux-modules.ts';
+import { toLinuxErrno } from '../errors/system-error.ts';
 
 const realQueueMicrotask = queueMicrotask;
 
@@ -127,7 +130,19 @@ export function collectReplacements(): Property[] {
     ...values.flatMap(([owner, members]) => valueProperties(owner, members)),
     ...LANGUAGE_CLOCKS,
     ...platformClocks(),
+    ...(IS_LINUX_X64 ? [] : errnoConversions()),
   ];
+}
+
+/** Setters that convert `errno` when Node.js assigns it to one of its own errors. */
+function errnoConversions(): Property[] {
+  const errors = internalModule('internal/errors');
+  function set(this: Error, errno: number): void {
+    const value = toLinuxErrno(errno);
+    Object.defineProperty(this, 'errno', { value, configurable: true, enumerable: true, writable: true });
+  }
+  const classes = ['DNSException', 'ErrnoException', 'ExceptionWithHostPort', 'UVException', 'UVExceptionWithHostPort'];
+  return classes.map((name) => [errors[name].prototype, 'errno', { set, enumerable: false }]);
 }
 
 /** Globals that a scenario's checks can't use. Node's own versions would open real connections after the run. */
@@ -243,6 +258,8 @@ export const processRealm: Realm = {
   install() {
     const originalTimeZone = process.env['TZ'];
     allReplacements ??= collectReplacements();
+    // This module draws random numbers when it loads, so the first process to use a glob would get different ones.
+    internalModule('internal/deps/minimatch/index');
     sharedObjects ??= new SharedObjects(listSimulatedObjects());
     undoSteps.push(() => setTimeZone(originalTimeZone));
     setTimeZone(TIME_ZONE);

@@ -1,5 +1,4 @@
 /** Lets a process query copies of another machine's SQLite databases without affecting that machine's programs. */
-import fs from 'node:fs';
 import { DiskError } from '@barksim/sim-core';
 import { fileOfInode, findFileInode, TABLE_CELL, type Table } from '../files/volume-format.ts';
 import type { SqliteValue } from '../guest/guest-listener.ts';
@@ -9,6 +8,7 @@ import type { Project } from '../guest/project.ts';
 import { OPEN_READWRITE } from './codes.ts';
 import { Connection, listInMemory } from './connection.ts';
 import { toRowObject } from './statement.ts';
+import { fs } from '../bindings/linux-modules.ts';
 
 export interface DatabaseCopy {
   /** The database's path, or `memory` for an in-memory database. */

@@ -7,7 +7,6 @@
  * - Waiting for a lock. No other process can run during a call, so a busy timeout expires immediately.
  * - The `-shm` file. The WAL index lives in memory shared by all processes on the machine.
  */
-import fs from 'node:fs';
 import path from 'node:path/posix';
 import { BLOCK_BYTES } from '@barksim/sim-core/internal';
 import { fillWithRandomBytes } from '../globals/randomness.ts';
@@ -16,6 +15,7 @@ import { currentGuest } from '../guest/current-guest.ts';
 import * as code from './codes.ts';
 import { FileLocks } from './file-locks.ts';
 import type { Pointer, Signature, SqliteWasm } from './sqlite-wasm.ts';
+import { fs } from '../bindings/linux-modules.ts';
 
 const MAX_PATH_BYTES = 512;
 /** The Unix epoch as a Julian day, in milliseconds. */

@@ -4,13 +4,16 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
+import util from 'node:util';
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
 import { callFromEventLoop, runSeed, type Scenario } from '@barksim/sim-core';
 import { skipForMissing, SLOW } from '../../../../testing/test-kit.ts';
-import { posixFunctionsOf } from '../../src/modules/fs/windows-paths.ts';
+import { findLinuxCopy, IS_LINUX_X64 } from '../../src/bindings/linux-modules.ts';
+import { findLinuxErrno, FS_CONSTANTS, OS_CONSTANTS } from '../../src/node-internals/linux-constants.ts';
 import { toHostPath, toSimulatedPath } from '../../src/paths/paths.ts';
 import { runPrograms, scenarioOf, writeFiles } from '../support/run-programs.ts';
 import { ATTACKS, programOf } from './attacks.ts';
+import { OBSERVING_FILES, readObservations } from './observing-files.mjs';
 
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-attacks-'));
 afterAll(() => fs.rmSync(folder, { recursive: true }));
@@ -120,6 +123,12 @@ it('explains what to do about import() in generated code', async () => {
   expect(output.at(-1)).toMatch(/import\(\) in node:vm, or in dynamically built code .*: not available/);
 });
 
+it('refuses such an import() even if barksim has compiled the same text for another module', async () => {
+  const files = { 'known.mjs': `new Function('return import("node:os")');` };
+  const output = await outputOf(`import './known.mjs'; await new Function('return imp' + 'ort("node:os")')();`, files);
+  expect(output.at(-1)).toMatch(/not available/);
+});
+
 it('reads and writes a whole file with the same system calls on every version of Node.js', async () => {
   const eventsOf = async (call: string): Promise<number> => {
     const main = `import fs from 'node:fs'; fs.writeFileSync('a', 'data'); ${call};`;
@@ -156,36 +165,32 @@ it('converts paths on a Windows host', () => {
   expect(toSimulatedPath(String.raw`data\a`, path.posix)).toBe(String.raw`data\a`);
 });
 
-it("keeps Node's Windows rules away from file URLs and realpath", () => {
-  const realpathSync = Object.assign(() => String.raw`\app`, { native: (name: unknown) => name });
-  const module = { realpathSync, rename: (...names: unknown[]) => names };
-  const replaced = posixFunctionsOf(module, path.win32) as Record<keyof typeof module, Function>;
-  expect(replaced.rename(new URL('file:///app/a%20b'), 'c')).toEqual(['/app/a b', 'c']);
-  expect(replaced.realpathSync(new URL('file:///app'))).toBe('/app');
-  expect(posixFunctionsOf(module, path.posix)).toEqual({});
+it.runIf(IS_LINUX_X64)("has Linux's constants, and copies of Node's modules that work with them", () => {
+  expect([{ ...OS_CONSTANTS }, FS_CONSTANTS]).toEqual([os.constants, fs.constants]);
+  const errors = [...util.getSystemErrorMap()];
+  expect(errors.filter(([errno, [code]]) => errno > -3_000 && findLinuxErrno(code) !== errno)).toEqual([]);
+  const copy: typeof fs = findLinuxCopy('fs');
+  expect(copy.promises).not.toBe(fs.promises);
+  copy.writeFileSync(pathToFileURL(path.join(folder, 'copied')), 'text');
+  expect(copy.globSync('copi*', { cwd: folder })).toEqual(['copied']);
 });
 
-/** The modules that `observe-host.mjs` loads. */
-const OBSERVED_FILES = {
-  'package.json': '{}',
-  'typed.ts': `interface Unused {\n  name: string;\n}\nexport const stack = (): unknown => new Error().stack;`,
-  'lib/common.cjs': `exports.paths = module.paths;
-    exports.stack = new Function('return () => import("a"), new Error().stack');`,
-  'lib/invalid.mjs': 'export {',
-  'lib/invalid.cjs': 'exports.a = {',
-  'lib/invalid.json': '{',
-  'lib/async.mjs': 'await 0; export {};',
-};
+it("gives the same random numbers to a thread's first user of globs as to a later one", SLOW, () => {
+  const cwd = writeFiles({ 'main.mjs': `import fs from 'node:fs'; fs.globSync('*'); console.log(Math.random());` });
+  const args = [path.join(import.meta.dirname, 'run-files.mjs'), 'main.mjs', 'main.mjs'];
+  const [first, second] = JSON.parse(execFileSync(process.execPath, args, { cwd, encoding: 'utf8' }));
+  expect(first).toMatch(/^0\.\d+/);
+  expect(second).toBe(first);
+});
 
 /** Returns what a process observes in a project in `name`, which is reached through a link if `link` is given. */
 function observeHost(name: string, env: NodeJS.ProcessEnv, link?: string): Record<string, unknown> {
-  const main = fs.readFileSync(path.join(import.meta.dirname, 'observe-host.mjs'));
-  const files = Object.entries({ ...OBSERVED_FILES, 'main.mjs': main });
+  const files = Object.entries(OBSERVING_FILES);
   const cwd = writeFiles(Object.fromEntries(files.map(([file, text]) => [path.join(name, file), text])));
   if (link !== undefined) fs.symlinkSync(path.join(cwd, name), path.join(cwd, link), 'junction');
   const args = [path.join(import.meta.dirname, 'run-files.mjs'), path.join(link ?? name, 'main.mjs')];
   const stdout = execFileSync(process.execPath, args, { cwd, env: { ...process.env, ...env }, encoding: 'utf8' });
-  return JSON.parse(Buffer.from(JSON.parse(stdout)[0], 'hex').toString());
+  return readObservations(stdout);
 }
 
 it('a process observes the same in any folder, locale and time zone', SLOW, () => {

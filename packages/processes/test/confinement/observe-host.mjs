@@ -1,11 +1,14 @@
 /** Prints, as one line, everything that a process might learn about the real machine. Runs as `/app/main.mjs`. */
+import { once } from 'node:events';
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
+import net from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import util from 'node:util';
 import vm from 'node:vm';
+import zlib from 'node:zlib';
 
 const require = createRequire(import.meta.url);
 const stack = () => new Error('here').stack;
@@ -75,7 +78,21 @@ const OBSERVATIONS = {
   os: () => ask(os, 'arch cpus homedir hostname machine platform release tmpdir totalmem type userInfo version'),
   process: () => [process.platform, process.arch, process.env, process.execPath, process.pid, process.title],
   constants: () => [os.constants, fs.constants, os.EOL, os.devNull, path.sep, path.delimiter],
-  errorNumbers: () => [...util.getSystemErrorMap()],
+  legacyConstants: () => [require('node:constants').O_CREAT, require('node:constants').EADDRINUSE],
+  errorNumbers: () => [[...util.getSystemErrorMap()], util.getSystemErrorName(-2), util.getSystemErrorMessage(-111)],
+  fileError: () => fs.promises.readFile('missing'),
+  networkError: () => once(net.connect(9, 'localhost'), 'connect'),
+  nameError: () => once(net.connect(9, 'missing'), 'connect'),
+  globs: () => [fs.globSync('**/*.cjs'), fs.globSync('LIB/*'), fs.globSync('lib/*.CJS')],
+  parents: () => fs.readdirSync('.', { recursive: true, withFileTypes: true }).map(({ parentPath }) => parentPath),
+  backslash: () => fs.readFileSync(String.raw`lib\common.cjs`),
+  flags() {
+    const { O_APPEND, O_CREAT, O_WRONLY } = fs.constants;
+    for (const flag of ['wx', 'a', 'as', O_APPEND | O_CREAT | O_WRONLY]) fs.writeFileSync('/tmp/a:b', 'x', { flag });
+    fs.symlinkSync('../tmp/a:b', '/tmp/link');
+    return [fs.readFileSync('/tmp/link', 'utf8'), fs.readlinkSync('/tmp/link'), fs.realpathSync('/tmp/link')];
+  },
+  gzip: async () => [zlib.gzipSync('text'), await util.promisify(zlib.gzip)('text')],
 };
 
 const seen = {};

@@ -6,7 +6,6 @@
  * Assumes that Node.js looks these functions up on every call, and passes a request or `kUsePromises` to the
  * asynchronous ones. `system-calls.ts` also depends on their signatures.
  */
-import fs from 'node:fs';
 import { notSimulated } from '../../errors/not-simulated.ts';
 import { keepAsyncScope } from '../../guest/async-scope.ts';
 import { findCurrentGuest, isProgramRunning } from '../../guest/current-guest.ts';
@@ -15,6 +14,7 @@ import { ProcessEnded } from '../../guest/process-ended.ts';
 import { binding } from '../../node-internals/private-parts.ts';
 import { isPath } from '../../paths/paths.ts';
 import { SystemCalls, systemCallsOf } from './system-calls.ts';
+import { fs } from '../linux-modules.ts';
 
 type Call = (...args: any[]) => unknown;
 type CallBack = (error: unknown, result?: unknown) => void;

@@ -4,10 +4,11 @@
  *
  * Assumes that Node.js creates the job, sets its `ondone` and calls `run` before the `fs` function returns.
  */
-import fs from 'node:fs';
+import type { FileHandle } from 'node:fs/promises';
 import { notSimulated } from '../../errors/not-simulated.ts';
 import { currentGuest } from '../../guest/current-guest.ts';
 import { fileBinding, findFileOwner, finishReadFile, type ReadFileContext } from './file-binding.ts';
+import { fs } from '../linux-modules.ts';
 
 type AnyFunction = (...args: any[]) => any;
 
@@ -70,8 +71,8 @@ function promiseJob(use: (...args: any[]) => Promise<readonly unknown[]>): (...a
 }
 
 async function withFile<Result>(
-  opening: Promise<fs.promises.FileHandle>,
-  use: (handle: fs.promises.FileHandle) => Promise<Result>,
+  opening: Promise<FileHandle>,
+  use: (handle: FileHandle) => Promise<Result>,
 ): Promise<Result> {
   const handle = await opening;
   try {

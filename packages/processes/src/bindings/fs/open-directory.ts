@@ -1,13 +1,14 @@
 /** Opens simulated directories. Assumes that `fs.Dir` takes a handle whose `read` returns `[name, type, name, …]`. */
-import fs from 'node:fs';
+import type { Dir, Dirent, PathLike } from 'node:fs';
 import { encodeName } from '../../bytes.ts';
 import { textOf } from '../../paths/paths.ts';
 import { ENTRY_TYPES } from './system-calls.ts';
+import { fs } from '../linux-modules.ts';
 
 type Callback = (error: Error | null, result?: unknown) => void;
 
 /** Implements `fs.opendirSync` for the simulated file system. */
-export function openDirectory(name: fs.PathLike, options?: any): fs.Dir {
+export function openDirectory(name: PathLike, options?: any): Dir {
   const given = typeof options === 'string' ? { encoding: options } : options;
   const { encoding = 'utf8', recursive = false } = given ?? {};
   const entries = fs.readdirSync(name, { withFileTypes: true, recursive });
@@ -22,14 +23,14 @@ export function openDirectory(name: fs.PathLike, options?: any): fs.Dir {
     },
     close: (request?: { oncomplete: Callback }) => finish(request, undefined),
   };
-  const Dir = fs.Dir as unknown as new (handle: object, path: string, options: object) => fs.Dir;
-  const directory = new Dir(handle, textOf(name), { ...given, encoding, recursive: false });
+  const Directory = fs.Dir as unknown as new (handle: object, path: string, options: object) => Dir;
+  const directory = new Directory(handle, textOf(name), { ...given, encoding, recursive: false });
   return recursive === true ? withEntries(directory, entries) : directory;
 }
 
 /** Makes a directory return the entries of a recursive listing, so that Node.js doesn't open subdirectories itself. */
-function withEntries(directory: fs.Dir, entries: fs.Dirent[]): fs.Dir {
-  const withParent = (entry: fs.Dirent | null): fs.Dirent | null => entry && entries.shift()!;
+function withEntries(directory: Dir, entries: Dirent[]): Dir {
+  const withParent = (entry: Dirent | null): Dirent | null => entry && entries.shift()!;
   const read = directory.read.bind(directory);
   const readSync = directory.readSync.bind(directory);
   const iterate = directory[Symbol.asyncIterator].bind(directory);
@@ -43,7 +44,7 @@ function withEntries(directory: fs.Dir, entries: fs.Dirent[]): fs.Dir {
   });
 }
 
-function typeOf(entry: fs.Dirent): number {
+function typeOf(entry: Dirent): number {
   if (entry.isDirectory()) return ENTRY_TYPES.directory;
   return entry.isSymbolicLink() ? ENTRY_TYPES.link : ENTRY_TYPES.file;
 }

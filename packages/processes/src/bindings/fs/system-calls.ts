@@ -2,7 +2,6 @@
  * A process's file system calls. The methods have the same names and parameters as the functions in Node's
  * internal `fs` binding, and `file-binding.ts` installs them in their place.
  */
-import { constants } from 'node:fs';
 import path from 'node:path/posix';
 import { DiskError } from '@barksim/sim-core';
 import { BLOCK_BYTES } from '@barksim/sim-core/internal';
@@ -20,6 +19,7 @@ import { readInput, writeOutput } from '../../guest/process/standard-streams.ts'
 import { memoize } from '../../memoize.ts';
 import { textOf } from '../../paths/paths.ts';
 import { stackUnlessSkipped } from '../../source-positions.ts';
+import { fs } from '../linux-modules.ts';
 
 /** A reusable buffer for reading whole files. */
 const SCRATCH = new Uint8Array(BLOCK_BYTES * 16);
@@ -45,6 +45,7 @@ const FIRST_REAL_INODE = 2 ** 31;
 const EXT4_TYPE = 0xef53;
 const MAX_TEMPORARY_NAMES = 36 ** 6;
 
+const { constants } = fs;
 const { O_CREAT, O_EXCL, O_TRUNC, O_APPEND, O_RDONLY, O_WRONLY, O_DIRECTORY, O_NOFOLLOW } = constants;
 const { COPYFILE_EXCL, COPYFILE_FICLONE_FORCE, O_DSYNC, O_SYNC, W_OK, R_OK } = constants;
 const ACCESS_MODES = 3;

@@ -6,6 +6,7 @@ import fs from 'node:fs';
 import { promisify } from 'node:util';
 import { StreamHandle } from '../handles/stream-handle.ts';
 import type { Http2StreamHandle } from './http2-stream-handle.ts';
+import { errnoOf } from '../../errors/system-error.ts';
 
 const CHUNK_BYTES = 65_536;
 
@@ -26,7 +27,7 @@ export class FileSource extends StreamHandle {
   readChunk(callback: (bytes: Buffer) => void): void {
     const chunk = Buffer.alloc(Math.min(CHUNK_BYTES, this.#remainingBytes));
     fs.read(this.fd, chunk, 0, chunk.length, this.#position, (error, length) => {
-      if (error !== null) this.callOnRead(error.errno!);
+      if (error !== null) this.callOnRead(errnoOf(error.code!));
       const bytes = chunk.subarray(0, error === null ? length : 0);
       this.#remainingBytes -= bytes.length;
       if (this.#position !== null) this.#position += bytes.length;

@@ -3,14 +3,11 @@ import { codedError } from '../../errors/argument-errors.ts';
 import { notSimulated } from '../../errors/not-simulated.ts';
 import type { Guest } from '../guest.ts';
 import { ProcessEnded } from '../process-ended.ts';
+import { OS_CONSTANTS } from '../../node-internals/linux-constants.ts';
 
-/** Linux signal names, indexed by number. */
-const SIGNALS = `
-  0 HUP INT QUIT ILL TRAP ABRT BUS FPE KILL USR1 SEGV USR2 PIPE ALRM TERM STKFLT CHLD CONT STOP TSTP TTIN TTOU URG XCPU
-  XFSZ VTALRM PROF WINCH IO PWR SYS`
-  .trim()
-  .split(/\s+/)
-  .map((name) => `SIG${name}`);
+/** Signal names, indexed by number. Of two names for one signal, the first is the usual one. */
+const SIGNALS = ['SIG0'];
+for (const [name, number] of Object.entries(OS_CONSTANTS.signals)) SIGNALS[number] ??= name;
 
 /** Signals that are ignored by default, instead of terminating the process. */
 const IGNORED = /^SIG(?:0|CHLD|CONT|PIPE|URG|WINCH|XFSZ)$/;
@@ -19,7 +16,7 @@ const REFUSED = /^SIG(?:STOP|TSTP|TTIN|TTOU|USR1)$/;
 /** Returns the number of a signal, or -1 if there is no such signal. */
 export function findSignal(signal: unknown): number {
   if (typeof signal === 'number') return signal in SIGNALS ? signal : -1;
-  return typeof signal === 'string' && signal !== 'SIG0' ? SIGNALS.indexOf(signal) : -1;
+  return typeof signal === 'string' ? (OS_CONSTANTS.signals[signal] ?? -1) : -1;
 }
 
 /** Like `findSignal`, but throws ERR_UNKNOWN_SIGNAL. */

@@ -1,13 +1,14 @@
 /** `fs.cp` and `fs.cpSync`, reimplemented because some Node.js versions bypass the binding in `file-binding.ts`. */
-import fs from 'node:fs';
+import type { CopyOptions, Stats } from 'node:fs';
 import path from 'node:path/posix';
 import { runInThreadPool } from '../../bindings/fs/file-binding.ts';
 import { checkType, codedError } from '../../errors/argument-errors.ts';
 import { fileError } from '../../errors/system-error.ts';
 import type { Guest } from '../../guest/guest.ts';
 import { textOf } from '../../paths/paths.ts';
+import { fs } from '../../bindings/linux-modules.ts';
 
-type Options = fs.CopyOptions;
+type Options = CopyOptions;
 
 /** Yields each source and target path before copying. The caller passes back whether to copy that entry. */
 type Copying = Generator<readonly [from: string, to: string], void, boolean>;
@@ -71,7 +72,7 @@ function* copy(from: string, to: string, options: Options): Copying {
   if (isNew) fs.chmodSync(to, status.mode);
 }
 
-function copyEntry(from: string, to: string, status: fs.Stats, options: Options): void {
+function copyEntry(from: string, to: string, status: Stats, options: Options): void {
   const { force = true, errorOnExist = false, verbatimSymlinks = false, mode = 0 } = options;
   fs.mkdirSync(path.dirname(to), { recursive: true });
   if (!force && fs.existsSync(to)) {

@@ -2,7 +2,7 @@
  * `node:fs` and `node:fs/promises`: Node's own modules, which `file-binding.ts` connects to the simulated files. A few
  * functions bypass that binding, so they are replaced here.
  */
-import fs from 'node:fs';
+import type { CopyOptions, Dir, PathLike } from 'node:fs';
 import { callbackify } from 'node:util';
 import { runInThreadPool } from '../../bindings/fs/file-binding.ts';
 import { functionsWithJobs } from '../../bindings/fs/file-jobs.ts';
@@ -14,21 +14,20 @@ import type { Guest } from '../../guest/guest.ts';
 import { isPath } from '../../paths/paths.ts';
 import { copyTree, copyTreeLater } from './copy-tree.ts';
 import { createStatWatching } from './status-watching.ts';
-import { posixFunctionsOf, withoutFileUrl } from './windows-paths.ts';
+import { fs } from '../../bindings/linux-modules.ts';
 
 export function createFs(guest: Guest): typeof fs {
-  const opendir = (name: fs.PathLike, options?: object): Promise<fs.Dir> =>
+  const opendir = (name: PathLike, options?: object): Promise<Dir> =>
     runInThreadPool(guest, () => openDirectory(name, options));
-  const cp = (source: string | URL, target: string | URL, options?: fs.CopyOptions): Promise<void> =>
+  const cp = (source: string | URL, target: string | URL, options?: CopyOptions): Promise<void> =>
     copyTreeLater(guest, source, target, options);
-  const promises = denyMembers('fs/promises', { ...fs.promises, ...posixFunctionsOf(fs.promises), cp, opendir });
+  const promises = denyMembers('fs/promises', { ...fs.promises, cp, opendir });
   imitateMembers(promises, fs.promises);
   const openLater = callbackify(promises.opendir) as (...args: unknown[]) => void;
   const module = copyModule(fs, functionsWithJobs());
   const ReadStream = withFunctionsOf(guest, module, fs.ReadStream as any);
   const WriteStream = withFunctionsOf(guest, module, fs.WriteStream as any);
   const replaced = {
-    ...posixFunctionsOf(module),
     ...createStatWatching(guest),
     promises,
     cp: callbackify(promises.cp),
@@ -61,7 +60,7 @@ function withFunctionsOf(
       const isPlain = typeof given === 'object' && typeof given.fd !== 'object' && given.fs === undefined;
       // Extend the options instead of copying them, because some might be inherited.
       const complete = isPlain ? Object.create(given, { fs: { value: module, enumerable: true } }) : options;
-      const stream = Reflect.construct(target, [withoutFileUrl(name), complete], newTarget) as fs.ReadStream;
+      const stream = Reflect.construct(target, [name, complete], newTarget) as InstanceType<typeof fs.ReadStream>;
       // Capture the stack now, because the file is opened later, when the program's code is no longer on it.
       const stack = systemCallsOf(guest).stackOfOpen();
       return stream.once('open', (descriptor) => systemCallsOf(guest).announceOpen(descriptor, stack));

@@ -1,13 +1,14 @@
 /** `fs.watchFile`, which polls a file's stats. It's reimplemented because all processes would share Node's watchers. */
 import { EventEmitter } from 'node:events';
-import fs from 'node:fs';
+import type { BigIntStats, PathLike, Stats } from 'node:fs';
 import path from 'node:path/posix';
 import process from 'node:process';
 import type { Timeout } from '../../guest/guest-timers.ts';
 import type { Guest } from '../../guest/guest.ts';
 import { isPath, textOf } from '../../paths/paths.ts';
+import { fs } from '../../bindings/linux-modules.ts';
 
-type Status = fs.Stats | fs.BigIntStats;
+type Status = Stats | BigIntStats;
 type Listener = (current: Status, previous: Status) => void;
 
 interface WatchOptions {
@@ -70,8 +71,8 @@ function hasChanged(previous: Status, current: Status): boolean {
 
 export function createStatWatching(guest: Guest): Pick<typeof fs, 'watchFile' | 'unwatchFile'> {
   const watchers = new Map<string, StatWatcher>();
-  const pathOf = (name: fs.PathLike): string => path.resolve(textOf(name));
-  const watchFile = (name: fs.PathLike, ...rest: [WatchOptions, Listener] | [Listener]): StatWatcher => {
+  const pathOf = (name: PathLike): string => path.resolve(textOf(name));
+  const watchFile = (name: PathLike, ...rest: [WatchOptions, Listener] | [Listener]): StatWatcher => {
     const listener = rest.at(-1);
     const options = typeof rest[0] === 'object' ? rest[0] : {};
     if (!isPath(name) || typeof listener !== 'function') return (fs.watchFile as any)(name, ...rest) as StatWatcher;
@@ -80,7 +81,7 @@ export function createStatWatching(guest: Guest): Pick<typeof fs, 'watchFile' | 
     if (watcher === undefined) watchers.set(file, (watcher = new StatWatcher(guest, file, options)));
     return watcher.on('change', listener);
   };
-  const unwatchFile = (name: fs.PathLike, listener?: Listener): void => {
+  const unwatchFile = (name: PathLike, listener?: Listener): void => {
     const file = pathOf(name);
     const watcher = watchers.get(file);
     if (watcher === undefined) return;
