@@ -1,7 +1,8 @@
 // @ts-check
 /**
  * `npm run install-test-tools`: installs the programs that some tests need. `--arm64` adds the tools for
- * `npm run test:arm64`. Exits with 3 if apt-get can't install one of them.
+ * `npm run test:arm64`, and `--emulators` those for `npm run compare-platforms -- --on arm64`. Exits with 3 if apt-get
+ * can't install one of them.
  *
  * MongoDB, Go, code-server and actionlint come from conda-forge through micromamba. Failing to install those is only a
  * warning.
@@ -52,6 +53,14 @@ const TOOLS = [
   { name: 'etcd', packages: ['etcd-server'], isPresent: () => hasVersion('etcd', /Version: 3\./) },
   { name: 'NATS', packages: ['nats-server'], isPresent: () => hasVersion('nats-server', /v2\./) },
 ];
+
+if (process.arch === 'x64')
+  TOOLS.push({ name: 'Wine', packages: ['wine', 'wine64'], isPresent: () => hasVersion('wine', /^wine-/) });
+
+if (process.argv.includes('--emulators')) {
+  const packages = ['qemu-user', 'libstdc++6-arm64-cross', 'libatomic1-arm64-cross'];
+  TOOLS.push({ name: 'an emulator for arm64 programs', packages, isPresent: () => hasVersion('qemu-aarch64', /\d/) });
+}
 
 if (process.argv.includes('--arm64')) {
   TOOLS.push({

@@ -38,6 +38,7 @@ jobs:
           - speed
           - tests-of-node
           - templates
+          - platforms
           - arm64
     steps:
       - uses: actions/checkout@v6

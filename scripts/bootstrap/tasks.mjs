@@ -27,6 +27,7 @@ export const TASKS = {
   pack: (args) => script('tarball', 'scripts/pack.mjs', args),
   bench: (args) => script('all', `${BENCHMARKS}/speed/main.js`, args),
   'compare-nodes': (args) => script('all', 'scripts/compare-node-versions.mjs', args),
+  'compare-platforms': (args) => script('all', 'scripts/compare-platforms.mjs', args),
   'check-packages': (args) => script('all', 'scripts/check-packages.mjs', args),
   'try-as-user': (args) => script('all', 'scripts/try-as-user.mjs', args),
   // The gallery runs third-party packages, so it needs the full install.

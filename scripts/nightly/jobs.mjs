@@ -7,6 +7,7 @@ import { pathToFileURL } from 'node:url';
 import { databaseOf } from '../../applications/case.mjs';
 import { CASES } from '../applications/page.mjs';
 import { WORKSPACE_ROOT } from '../bootstrap/workspace.mjs';
+import { PLATFORMS } from '../platforms/platforms.mjs';
 import { COMBINATIONS } from '../user-projects/tools.mjs';
 import { rotated } from './schedule.mjs';
 
@@ -107,6 +108,8 @@ const ARM64 = need(
     'command -v aarch64-linux-gnu-gcc && command -v cpio',
   `grep -x ID=debian /etc/os-release && ${INSTALL_TOOLS} -- --arm64`,
 );
+
+const ROOT = { name: 'root', line: 'test "$(id -u)" = 0' };
 
 const NEW_NAMESPACES = 'unshare --map-root-user --net --pid --kill-child --mount-proc';
 const NAMESPACES = {
@@ -355,6 +358,18 @@ export function jobsOf(seed) {
           needs: [TARBALL, condaNeed('act', 'act', 'act')],
         },
       ],
+    },
+    {
+      name: 'platforms',
+      steps: () =>
+        forEach(Object.entries(PLATFORMS), ([name, { needs }]) => ({
+          name,
+          line: `npm run -s compare-platforms -- --on ${name} --all`,
+          needs:
+            name === 'user'
+              ? [ROOT]
+              : needs.map((program) => need(program, `command -v ${program}`, `${INSTALL_TOOLS} -- --emulators`)),
+        })),
     },
     { name: 'arm64', steps: () => [{ name: 'an emulated machine', line: 'npm run -s test:arm64', needs: [ARM64] }] },
   ];

@@ -1,0 +1,8 @@
+import { defineScenario, wasmNode } from 'barksim';
+
+export default defineScenario({
+  name: 'dice',
+  nodes: { dice: wasmNode('src/dice.wasm', { messageTypes: [] }) },
+  faults: [],
+  duration: '5s',
+});
