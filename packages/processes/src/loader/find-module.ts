@@ -37,7 +37,7 @@ function createResolvers(rules: NapiResolveOptions): Record<'import' | 'require'
   return {
     import: create({ conditionNames: conditionsOf('import') }),
     // The extensions that Node.js tries come first.
-    require: create({ conditionNames: conditionsOf('require'), extensions: ['.js', '.json', ...EXTENSIONS] }),
+    require: create({ conditionNames: conditionsOf('require'), extensions: ['.js', '.json', '.node', ...EXTENSIONS] }),
     browser: create({ conditionNames: ['browser', 'import'], mainFields: ['browser', 'module', 'main'] }),
   };
 }

@@ -14,13 +14,23 @@ import { noteInput } from '../paths/real-inputs.ts';
 import type { ModuleFormat } from './compile-module.ts';
 import { isTypeScript } from './find-module.ts';
 import { formatOf, packageTypeOf } from './module-format.ts';
-import { isFoundOnlyByNode, resolveModule, type ResolvedBy } from './resolve-module.ts';
+import { askNode, FOUND } from './node-resolver.ts';
+import { resolveModule, type ResolvedBy } from './resolve-module.ts';
 
 const PATH = /^(?:\.\.?(?:\/|$)|\/)/;
 const ENDINGS = ['', '.js', '.json', '.ts', '/index.js', '/index.json', '/index.ts'];
 
 /** A trailing `.` or `..` always means a directory, even if a sibling file has the same name plus an extension. */
 const DIRECTORY_END = /(?:^|\/)\.\.?$/;
+
+/** Node's errors about packages, by code. Its own messages contain real paths, so they can't be passed on. */
+const PACKAGE_ERRORS: Readonly<Record<string, readonly [type: ErrorConstructor, reason: string]>> = {
+  ERR_PACKAGE_PATH_NOT_EXPORTED: [Error, `the subpath is not defined by "exports" in the package's package.json`],
+  ERR_PACKAGE_IMPORT_NOT_DEFINED: [TypeError, 'it is not defined by "imports" in the nearest package.json'],
+  ERR_INVALID_PACKAGE_TARGET: [Error, 'its target in "exports" or "imports" is invalid'],
+  ERR_INVALID_PACKAGE_CONFIG: [Error, "the package's package.json is invalid"],
+  ERR_INVALID_MODULE_SPECIFIER: [TypeError, 'it is not a valid module specifier'],
+};
 
 /** Reads a module from the real disk, at most once per thread. */
 export const readRealModule = memoize(
@@ -87,22 +97,27 @@ export class ModuleFiles {
     const file = this.#find(toHostPackage(request.replace(DIRECTORY_END, '$&/')), importer, by);
     if (file !== undefined && by === 'import') this.#checkExactName(request, importer, file);
     if (file !== undefined) return file;
-    const reason = this.#explainMissing(request, importer, by);
     // An entry file has no importer, so it is resolved relative to itself.
     const origin = specifier === importer ? '' : ` imported from ${importer}`;
-    const error = new Error(`Cannot find module '${specifier}'${origin}${reason}`);
-    throw Object.assign(error, { code: by === 'import' ? 'ERR_MODULE_NOT_FOUND' : 'MODULE_NOT_FOUND' });
+    throw this.#explainMissing(`Cannot find module '${specifier}'${origin}`, request, importer, by);
   }
 
-  /** Returns the end of the error message if the module is only missing in the simulation, or an empty string. */
-  #explainMissing(request: string, importer: string, by: ResolvedBy): string {
+  /** Returns the error that Node.js would throw. Its message says so if the module is only missing in the simulation. */
+  #explainMissing(message: string, request: string, importer: string, by: ResolvedBy): Error {
     const { project } = this.#guest;
+    const notFound = (reason = ''): Error =>
+      Object.assign(new Error(message + reason), {
+        code: by === 'import' ? 'ERR_MODULE_NOT_FOUND' : 'MODULE_NOT_FOUND',
+      });
     if (path.isAbsolute(request))
       return project.covers(path.dirname(request))
-        ? ''
-        : ': a simulated process cannot see real files outside its project';
-    const isOurFault = by === 'require' && isFoundOnlyByNode(request, project.toSearchPath(project.toHost(importer)));
-    return isOurFault ? ': Node.js can find it, so this is a defect in barksim and not in your program' : '';
+        ? notFound()
+        : notFound(': a simulated process cannot see real files outside its project');
+    const code = askNode(request, project.toSearchPath(project.toHost(importer)), by) ?? '';
+    if (code === FOUND)
+      return notFound(': Node.js can find it, so this is a defect in barksim and not in your program');
+    const [type, reason] = PACKAGE_ERRORS[code] ?? [];
+    return type === undefined ? notFound() : Object.assign(new type(`${message}: ${reason}`), { code });
   }
 
   /** Node.js requires the full file name in an import. TypeScript loaders don't, even in JavaScript files. */

@@ -1,10 +1,7 @@
 /** Finds the real files that a process imports. */
-import { createRequire } from 'node:module';
 import path from 'node:path';
-import { ignoringErrors } from '../cache-directory.ts';
 import { projectMap } from '../current-project.ts';
-import { onRealMachine, outsideOfGuests } from '../guest/current-guest.ts';
-import { memoize } from '../memoize.ts';
+import { outsideOfGuests } from '../guest/current-guest.ts';
 import { toProjectPath } from '../paths/build-overlay.ts';
 import { isInSameProject } from '../paths/project-boundary.ts';
 import { noteInput } from '../paths/real-inputs.ts';
@@ -30,23 +27,4 @@ export function resolveModule(request: string, importer: string, by: ResolvedBy)
     return undefined;
   resolved[by].set(importer, (ofImporter ?? new Map<string, string>()).set(request, file));
   return file;
-}
-
-/** Whether Node's own `require` finds a module that barksim's resolver misses. Uses real paths. */
-export function isFoundOnlyByNode(request: string, importer: string): boolean {
-  return comparisonsOf(importer)(request);
-}
-
-/** The answers are cached, because a program looks for its optional dependencies at every boot. */
-const comparisonsOf = memoize(
-  (importer: string) => memoize((request: string) => compareWithNode(request, importer)),
-  projectMap(),
-);
-
-function compareWithNode(request: string, importer: string): boolean {
-  const isFoundFrom = (file: string): boolean =>
-    onRealMachine(() => ignoringErrors(() => createRequire(file).resolve(request))) !== undefined;
-  if (findModule(request, importer, 'require').path !== undefined) return false;
-  // A module that is also found from the root folder belongs to the machine, for example through NODE_PATH.
-  return isFoundFrom(importer) && !isFoundFrom(path.resolve('/index.js'));
 }

@@ -3,7 +3,8 @@ import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { ResolverFactory } from 'oxc-resolver';
+import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { SECOND } from '@barksim/sim-core';
 import { testProcess, type TestProcessOptions } from '../support/test-process.ts';
 import { runPrograms } from '../support/run-programs.ts';
@@ -48,6 +49,14 @@ describe('like Node.js', () => {
   it('finds required modules in NODE_PATH', () =>
     expectLikeNode({ 'main.cjs': "require('greet');", 'src/greet.js': 'console.log(1);' }, [], {
       NODE_PATH: 'lib:src',
+    }));
+
+  it('tries the .node extension after .json', () =>
+    expectLikeNode({
+      'main.cjs': "for (const name of ['./a', './b']) console.log(require.resolve(name).slice(-6));",
+      'a.node': '',
+      'b.node': '',
+      'b.json': '',
     }));
 
   it('rereads NODE_PATH when _initPaths is called', () =>
@@ -347,6 +356,7 @@ const MANIFESTS: Readonly<Record<string, object>> = {
   'exports-string': { main: 'b.js', exports: './a.js' },
   'exports-missing': { exports: './missing.js' },
   'exports-outside': { exports: '../main/a.js' },
+  'exports-mixed': { exports: { '.': './a.js', node: './b.js' } },
   'exports-fallbacks': { exports: [{ worker: './b.js' }, './a.js'] },
   'import-and-require': { exports: { import: './a.js', require: './b.js' } },
   'only-import': { exports: { import: './a.js' } },
@@ -360,6 +370,8 @@ const MANIFESTS: Readonly<Record<string, object>> = {
   subpaths: { exports: { './a.js': './b.js', './lib/a.js': { require: './a.js' } } },
   patterns: { exports: { './*': './lib/*', './private/*': null, './lib/*.js': './*.js' } },
   imports: { imports: { '#own': { 'module-sync': './sync.mjs', default: './b.js' } } },
+  'imports-other': { imports: { '#other': './a.js' } },
+  'imports-outside': { imports: { '#own': '../main/a.js' } },
   'imports-package': { imports: { '#own': 'main' } },
 };
 
@@ -368,10 +380,11 @@ it('resolves each shape of package.json like Node.js', () => {
   const subpaths = ['', '/a.js', '/lib/a.js', '/private/a.js'];
   const probe = (name: string): string => `
     import { createRequire } from 'node:module';
-    for (const request of ${JSON.stringify(['#own', ...subpaths.map((subpath) => name + subpath)])}) {
-      const imported = await import(request).then((module) => module.default, () => 'fails');
-      let required = 'fails';
-      try { required = createRequire(import.meta.url)(request); } catch {}
+    const describe = (error) => error.name + ' ' + error.code;
+    for (const request of ${JSON.stringify(['#own', '@scope', ...subpaths.map((subpath) => name + subpath)])}) {
+      const imported = await import(request).then((module) => module.default, describe);
+      let required;
+      try { required = createRequire(import.meta.url)(request); } catch (error) { required = describe(error); }
       console.log('${name}', request, imported, required.default ?? required);
     }`;
   const packages = Object.entries(MANIFESTS).flatMap(([name, manifest]) => [
@@ -386,14 +399,36 @@ it('resolves each shape of package.json like Node.js', () => {
   return expectLikeNode({ 'main.mjs': main.join('\n'), ...Object.fromEntries(packages) });
 });
 
+/** Returns a project that prints why each request fails, first with `require` and then with `import`. */
+function writeFailingProject(requests: readonly string[], files: Files): string {
+  const main = `(async () => {
+    for (const request of ${JSON.stringify(requests)}) {
+      try { require(request); } catch (error) { console.log(error.message); }
+      await import(request).catch((error) => console.log(error.message));
+    }
+  })();`;
+  return writeProject({ 'main.cjs': main, ...files });
+}
+
+it('explains an unexported subpath without real paths', async () => {
+  const program = writeFailingProject(['closed/a.js'], { 'node_modules/closed/package.json': '{ "exports": {} }' });
+  const message =
+    "Cannot find module 'closed/a.js' imported from /app/main.cjs: " +
+    `the subpath is not defined by "exports" in the package's package.json`;
+  expect(await simulate(program)).toEqual([message, message]);
+});
+
 it('takes the blame for a module that only Node.js can find', async () => {
-  const program = writeProject({
-    'main.cjs': `for (const name of ['./addon', './absent'])
-      try { require(name); } catch (error) { console.log(error.message); }`,
-    'addon.node': '',
+  const { sync } = ResolverFactory.prototype;
+  const spy = vi.spyOn(ResolverFactory.prototype, 'sync');
+  onTestFinished(() => spy.mockRestore());
+  spy.mockImplementation(function (this: ResolverFactory, folder, request) {
+    return request === './missed.js' ? {} : sync.call(this, folder, request);
   });
-  expect(await simulate(program)).toEqual([
-    expect.stringMatching(/^Cannot find module '.\/addon' .*: Node.js can find it, so this is a defect in barksim/),
-    "Cannot find module './absent' imported from /app/main.cjs",
-  ]);
+  const blame = expect.stringMatching(
+    /^Cannot find module '.\/missed.js' .*: Node.js can find it, so this is a defect/,
+  );
+  const absent = "Cannot find module './absent.js' imported from /app/main.cjs";
+  const program = writeFailingProject(['./missed.js', './absent.js'], { 'missed.js': '' });
+  expect(await simulate(program)).toEqual([blame, blame, absent, absent]);
 });
