@@ -188,6 +188,20 @@ describe('a merge does not pass if', () => {
     ]);
   });
 
+  it('the shards disagree about the first seed', async () => {
+    await runShard({ number: 1, count: 2 });
+    await runShard({ number: 2, count: 2, scenario: SMALLER });
+    expect(merge('.').result).toMatchObject({ seedsRun: 20, missing: [expect.stringContaining('their code differs')] });
+  });
+
+  it('only one copy of a shard has a seed that could not run', async () => {
+    const file = await runShard({ number: 1, count: 1, options: {} });
+    const content = JSON.parse(fs.readFileSync(file, 'utf8'));
+    const result = { ...content.result, seedsRun: 3, endedBy: 'broken', broken: { seed: '3', message: 'no luck' } };
+    fs.writeFileSync(path.join(directory, 'copy.shard'), JSON.stringify({ ...content, result }));
+    expect(verdictOf(merge('.').result)).toBe('broken');
+  });
+
   it('there is a failure file that no shard lists', async () => {
     await runShard({ number: 1, count: 1, options: {} });
     const { failures } = await runCampaign({ scenario: tokenRing, seeds: firstSeeds(20), run: PLANTED, bail: true });
@@ -201,19 +215,39 @@ describe('a merge does not pass if', () => {
   });
 });
 
-describe('shards are not merged if', () => {
+describe('campaigns that cannot be added up', () => {
+  const seedsThatFail = (...folders: string[]): string[] => merge(...folders).result.failures.map(({ seed }) => seed);
+
   it.each<[string, Partial<Part>, RegExp]>([
-    ['seeds that overlap', { seeds: firstSeeds(30) }, /their seeds are 0\.\.19 and 0\.\.29/],
-    ['options', { options: { bug: 'D1', untilMicros: 400_000 } }, /their options are \{"bug":"D1"\} and/],
-    ['shard counts', { count: 3 }, /the same total in --shard/],
-    ['runs', { scenario: SMALLER }, /their code differs/],
-  ])('they have different %s', async (_what, other, message) => {
-    await runShard({ number: 1, count: 2, into: 'one' });
-    await runShard({ number: 2, count: 2, into: 'two', ...other });
-    expect(() => merge('one', 'two')).toThrow(message);
+    ['overlapping seeds', { seeds: firstSeeds(30) }, /\(10 seeds\), because its seeds 0\.\.19 overlap 0\.\.29/],
+    ['different options', { options: {} }, /\(10 seeds\), because its options are \{"bug":"D1"\}, not \{\}/],
+    ['different shard counts', { count: 3 }, /the same total in --shard/],
+  ])('keep their findings if they have %s, but only the newer one counts', async (_what, other, message) => {
+    await runShard({ number: 1, count: 2, into: 'old' });
+    await runShard({ number: 2, count: 2, into: 'new', ...other });
+    const { result } = merge('old', 'new');
+    expect(result.missing).toContainEqual(expect.stringMatching(message));
+    expect(result.seedsRun).toBe(merge('new').result.seedsRun);
+    expect(seedsThatFail('old')).not.toEqual([]);
+    expect(seedsThatFail('old', 'new').sort()).toEqual(
+      [...new Set([...seedsThatFail('old'), ...seedsThatFail('new')])].sort(),
+    );
   });
 
-  it('there are none', () => {
-    expect(() => merge('.')).toThrow(/^no shards in .*; expected the --out directory of `barksim fuzz --shard`$/);
+  it('do not pass, even if each of them does', async () => {
+    for (const count of [2, 3]) await runShard({ number: 1, count: 1, options: {}, seeds: firstSeeds(count) });
+    expect(verdictOf(merge('.').result)).toBe('incomplete');
   });
+
+  it("name another scenario's findings", async () => {
+    await runShard({ number: 1, count: 1, into: 'old', scenario: { ...tokenRing, name: 'other' } });
+    await runShard({ number: 1, count: 1, into: 'new', options: {} });
+    const { title } = merge('old').result.failures[0]!;
+    const missing = [expect.stringContaining(`is other, not ${tokenRing.name}. Its result: violation (${title})`)];
+    expect(merge('old', 'new').result).toMatchObject({ seedsRun: 20, failures: [], missing });
+  });
+});
+
+it('a merge without shards is an error', () => {
+  expect(() => merge('.')).toThrow(/^no shards in .*; expected the --out directory of `barksim fuzz --shard`$/);
 });

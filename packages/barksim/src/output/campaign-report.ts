@@ -103,7 +103,7 @@ export function reproduceLine(
 ): string {
   const file = smallFiles.get(keyOfFailure(failure)) ?? files.get(keyOfFailure(failure));
   return file === undefined
-    ? failingSeedLine(terminal, result.scenario, failure.seed, options)
+    ? failingSeedLine(terminal, result.scenario, failure.seed, failure.options ?? options)
     : replayLine(terminal, file);
 }
 

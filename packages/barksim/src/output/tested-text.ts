@@ -235,7 +235,9 @@ export function describeIncomplete({ seedsRun, gaps }: CampaignResult): string {
 /** Returns a summary such as `1 of 9 trials and 2 of 20 seeds failed`. */
 export function describeFailed({ seedsRun, tested }: CampaignResult, failures: CampaignResult['failures']): string {
   const trials = countFailedSeeds(failures.filter(({ seed }) => isNamedSeed(seed)));
-  const ofSeeds = `${grouped(countFailedSeeds(failures) - trials)} of ${counted(seedsRun, 'seed')}`;
+  const failed = countFailedSeeds(failures) - trials;
+  // A merge can report failing seeds that aren't in its totals.
+  const ofSeeds = failed > seedsRun ? counted(failed, 'seed') : `${grouped(failed)} of ${counted(seedsRun, 'seed')}`;
   if (trials === 0) return `${ofSeeds} failed`;
   const ofTrials = `${grouped(trials)} of ${counted(tested.serialRuns?.tried ?? trials, 'trial')}`;
   return seedsRun === 0 ? `${ofTrials} failed` : `${ofTrials} and ${ofSeeds} failed`;

@@ -1,5 +1,6 @@
 /** A campaign's result and verdict, accumulated from its batches. */
 import { NO_FAULTS, type Failure, type Gap, type Severity } from '@barksim/sim-core';
+import type { SeedOptions } from '../seed-options.ts';
 import type { BrokenSeed } from '../seeds/broken-seed.ts';
 import type { BatchResult, UndecidedSeed } from '../seeds/run-batch.ts';
 import { RunSum, type RunTotals } from '../seeds/run-totals.ts';
@@ -23,6 +24,8 @@ export interface CampaignFailure {
   readonly eventIndex: number;
   /** Replay details. Undefined if enough seeds with this finding already have them, or the seed passed when rerun. */
   readonly failure: Failure | undefined;
+  /** The seed's run options. Only set by `barksim merge`, for a campaign that it leaves out of the totals. */
+  readonly options?: SeedOptions;
 }
 
 /** The result of a campaign. */
@@ -39,7 +42,7 @@ export interface CampaignResult extends RunTotals {
   readonly gaps: readonly Gap[];
   /** The common faults that no seed tried, and why, in plain words. Only set if all seeds ran without a failure. */
   readonly untried?: string;
-  /** The shards that are missing, unfinished or unreadable, in plain words. Only set by `barksim merge`. */
+  /** The shards that are missing, unfinished, unreadable or left out, in plain words. Only set by `barksim merge`. */
   readonly missing?: readonly string[];
   readonly wallMillis: number;
 }

@@ -10,6 +10,7 @@ import {
   CAMPAIGN_ENDS,
   CampaignTotals,
   keyOfFailure,
+  verdictOf,
   type CampaignEnd,
   type CampaignFailure,
   type CampaignResult,
@@ -17,21 +18,23 @@ import {
 import { readOutDirectories } from './out-directories.ts';
 import { byProgress, isFinished, type CampaignIdentity, type ShardResult } from './shard-file.ts';
 
-/** The shards that split one range of seeds on one version of the code. */
+/** The shards that split one range of seeds, with the same code and options. */
 export interface MergedCampaign {
   readonly identity: CampaignIdentity;
   readonly commit: Commit | null;
   /** The commit's hash, or a hash of the code if it isn't all committed. */
   readonly version: string;
   readonly startedAt: string;
+  readonly hasCodeCoverage: boolean;
   readonly workers: number;
+  /** Only has the findings if the campaign is left out of the totals. */
   readonly result: CampaignResult;
 }
 
 export interface MergedShards {
   /** Oldest first. Never empty. */
   readonly campaigns: readonly MergedCampaign[];
-  /** The sum of all campaigns, plus the failures that only have a failure file. */
+  /** The sum of the campaigns, plus the failures that only have a failure file. */
   readonly result: CampaignResult;
   /** Failure file paths, keyed by `keyOfFailure`. */
   readonly files: ReadonlyMap<string, string>;
@@ -40,17 +43,14 @@ export interface MergedShards {
 type Attempt = ShardResult & { readonly file: string };
 
 /**
- * Merges everything in the directories, and lists what they lack in `result.missing`. Throws InputFileError if there
- * are no shards, or if they can't be added up.
+ * Merges everything in the directories. `result.missing` lists what they lack, and what can't be added to the totals.
+ * Throws InputFileError if there are no shards.
  */
 export function mergeShards(directories: readonly string[]): MergedShards {
   const { shards, failureFiles, problems: missing } = readOutDirectories(directories);
   const attempts = Array.from(shards, ([file, shard]): Attempt => ({ ...shard, file })).sort(byStart);
   if (attempts.length === 0) throw new InputFileError(missing[0] ?? 'no shards to merge');
-  checkCompatible(attempts);
-  const groups = Map.groupBy(attempts, (each) => `${versionOf(each)} ${each.campaign.seeds} ${each.shard.count}`);
-  const campaigns = Array.from(groups.values(), (group) => mergeCampaign(group, groups.size > 1, missing));
-  checkDisjoint(campaigns);
+  const campaigns = mergeCampaigns(attempts, missing);
 
   const wallMillis = campaigns.reduce((sum, { result }) => sum + result.wallMillis, 0);
   // Line numbers change between commits, so only the latest one's code coverage counts.
@@ -58,7 +58,9 @@ export function mergeShards(directories: readonly string[]): MergedShards {
     version === campaigns.at(-1)!.version ? result : { ...result, codeCoverage: undefined },
   );
   const sum = addResults(results, wallMillis);
-  const files = new Map(attempts.flatMap((attempt) => [...attempt.files]));
+  const files = new Map(
+    attempts.filter(({ campaign }) => campaign.scenario === sum.scenario).flatMap((attempt) => [...attempt.files]),
+  );
   const failures = [...sum.failures];
   const reported = new Set(failures.map(keyOfFailure));
   for (const [file, failure] of failureFiles) {
@@ -91,45 +93,78 @@ function campaignFailureOf(failure: Failure): CampaignFailure {
   return { seed: failingSeed?.seed ?? seed, property, title: titleOf(violation), eventIndex, failure };
 }
 
-function checkEqual(attempts: readonly Attempt[], what: string, valueOf: (attempt: Attempt) => unknown): void {
-  const first = attempts[0]!;
-  const other = attempts.find((each) => !isDeepStrictEqual(valueOf(each), valueOf(first)));
-  if (other === undefined) return;
-  const values = `${JSON.stringify(valueOf(first))} and ${JSON.stringify(valueOf(other))}`;
-  throw new InputFileError(`cannot merge ${first.file} and ${other.file}: ${what} ${values}`);
-}
-
-function checkCompatible(attempts: readonly Attempt[]): void {
-  checkEqual(attempts, 'their scenarios are', ({ campaign }) => campaign.scenario);
-  checkEqual(attempts, 'their options are', ({ campaign }) => campaign.options);
-  checkEqual(attempts, 'their --coverage settings are', ({ settings }) => 'coverage' in settings);
-}
-
-/** Throws if the same code ran a seed in two campaigns, because it would count twice. */
-function checkDisjoint(campaigns: readonly MergedCampaign[]): void {
-  const startsAfter = (one: string, other: string): boolean => {
-    const [, last] = other.split('..');
-    return last !== '' && BigInt(one.split('..')[0]!) > BigInt(last!);
-  };
-  for (const [at, { version, identity }] of campaigns.entries())
-    for (const other of campaigns.slice(at + 1).filter((each) => each.version === version)) {
-      const ranges = [identity.seeds, other.identity.seeds] as const;
-      if (startsAfter(ranges[0], ranges[1]) || startsAfter(ranges[1], ranges[0])) continue;
-      throw new InputFileError(
-        `cannot merge two campaigns that overlap: their seeds are ${ranges.join(' and ')}, on the same code. ` +
-          'Check that all shards of a campaign have the same --seeds and the same total in --shard',
-      );
+/** Groups the attempts into campaigns. If two campaigns can't be added up, only the newer one counts in the totals. */
+function mergeCampaigns(attempts: readonly Attempt[], missing: string[]): MergedCampaign[] {
+  const groups = [...Map.groupBy(attempts, keyOfCampaign).values()];
+  const all = groups.map((group) => mergeCampaign(group, groups.length > 1, missing));
+  const latest = all.at(-1)!.identity;
+  const campaigns: MergedCampaign[] = [];
+  const included: MergedCampaign[] = [];
+  for (const [at, campaign] of [...all.entries()].toReversed()) {
+    const { identity, result } = campaign;
+    const conflict = included.map((newer) => findConflict(campaign, newer)).find(Boolean);
+    if (conflict === undefined) {
+      included.push(campaign);
+      campaigns.unshift(campaign);
+      continue;
     }
+    const seeds = counted(result.seedsRun, 'seed');
+    const problem = `the totals leave out the campaign of ${groups[at]![0]!.file} (${seeds}), because ${conflict}`;
+    if (identity.scenario !== latest.scenario) {
+      missing.push(`${problem}. Its result: ${summarize(result)}. Merge it separately for a full report`);
+      continue;
+    }
+    missing.push(problem);
+    const failures = result.failures.map((failure) => ({ ...failure, options: identity.options }));
+    campaigns.unshift({ ...campaign, result: findingsOf({ ...result, failures }) });
+  }
+  return campaigns;
+}
+
+function keyOfCampaign(attempt: Attempt): string {
+  const { scenario, seeds, options } = attempt.campaign;
+  const { shard, settings } = attempt;
+  return JSON.stringify([scenario, versionOf(attempt), seeds, shard.count, options, 'coverage' in settings]);
+}
+
+/** Returns the reason why two campaigns can't be added up, if there is one. */
+function findConflict(older: MergedCampaign, newer: MergedCampaign): string | undefined {
+  const { scenario, options, seeds } = older.identity;
+  const other = newer.identity;
+  if (scenario !== other.scenario) return `its scenario is ${scenario}, not ${other.scenario}`;
+  if (!isDeepStrictEqual(options, other.options))
+    return `its options are ${JSON.stringify(options)}, not ${JSON.stringify(other.options)}`;
+  if (older.hasCodeCoverage !== newer.hasCodeCoverage) return 'its --coverage setting differs from a newer campaign';
+  const isDisjoint = startsAfter(seeds, other.seeds) || startsAfter(other.seeds, seeds);
+  if (older.version !== newer.version || isDisjoint) return undefined;
+  return (
+    `its seeds ${seeds} overlap ${other.seeds} on the same code. ` +
+    'Check that all shards of a campaign have the same --seeds and the same total in --shard'
+  );
+}
+
+function startsAfter(range: string, other: string): boolean {
+  const [, last] = other.split('..');
+  return last !== '' && BigInt(range.split('..')[0]!) > BigInt(last!);
+}
+
+function summarize(result: CampaignResult): string {
+  const titles = [...new Set(result.failures.map(({ title }) => title))];
+  return titles.length === 0 ? verdictOf(result) : `${verdictOf(result)} (${titles.join('; ')})`;
 }
 
 /** Merges one campaign's attempts, and appends what it lacks to `missing`. */
 function mergeCampaign(attempts: readonly Attempt[], isOneOfMany: boolean, missing: string[]): MergedCampaign {
   const first = attempts[0]!;
-  const { campaign: identity, commit, startedAt } = first;
+  const { campaign: identity, commit, startedAt, settings } = first;
   const version = versionOf(first);
-  const comparable = attempts.filter(({ campaign }) => campaign.firstFingerprint !== null);
-  const difference = 'their code differs or is nondeterministic. The same seed gave different runs, with fingerprints';
-  checkEqual(comparable, difference, ({ campaign }) => campaign.firstFingerprint);
+  const [reference, ...comparable] = attempts.filter(({ campaign }) => campaign.firstFingerprint !== null);
+  const other = comparable.find(({ campaign }) => campaign.firstFingerprint !== reference!.campaign.firstFingerprint);
+  if (other !== undefined)
+    missing.push(
+      `the first seed ran differently for ${reference!.file} and ${other.file}, ` +
+        'so their code differs or is nondeterministic',
+    );
 
   const byNumber = Map.groupBy(attempts, ({ shard }) => shard.number);
   const shards = Array.from(byNumber.values(), (group) => chooseAttempt(group, missing)).sort(
@@ -143,15 +178,16 @@ function mergeCampaign(attempts: readonly Attempt[], isOneOfMany: boolean, missi
   for (const { shard, result } of shards.filter((each) => !isFinished(each)))
     missing.push(`shard ${shard.number}/${count} is unfinished after ${counted(result.seedsRun, 'seed')}${where}`);
 
-  const results = shards.map(({ result }) => result);
-  // All shards have the same first run.
-  const stopped = results.find(({ endedBy }) => endedBy === 'first-run');
-  const result = stopped ?? addResults(results, Math.max(...results.map(({ wallMillis }) => wallMillis)));
+  // All shards have the same first run, so it only counts once.
+  const included = withoutRepeats(shards, ({ result, file }) => (result.endedBy === 'first-run' ? '' : file));
+  const findings = attempts.filter((each) => !included.includes(each)).map(({ result }) => findingsOf(result));
+  const results = [...findings, ...included.map(({ result }) => result)];
+  const result = addResults(results, Math.max(...results.map(({ wallMillis }) => wallMillis)));
   const workers = shards.reduce((sum, shard) => sum + shard.workers, 0);
-  return { identity, commit, version, startedAt, workers, result };
+  return { identity, commit, version, startedAt, hasCodeCoverage: 'coverage' in settings, workers, result };
 }
 
-/** Returns one attempt's totals, preferably a finished one's, with the findings of all attempts at that shard. */
+/** Returns the attempt at a shard that counts in the totals, preferably a finished one. */
 function chooseAttempt(attempts: readonly Attempt[], missing: string[]): Attempt {
   const sorted = attempts.toSorted(byProgress);
   const chosen = sorted.findLast(isFinished) ?? sorted.at(-1)!;
@@ -160,20 +196,15 @@ function chooseAttempt(attempts: readonly Attempt[], missing: string[]): Attempt
   );
   if (other !== undefined)
     missing.push(`${chosen.file} and ${other.file} are the same shard with different code or options; delete one`);
-  const results = sorted.map(({ result }) => result);
-  const failures = withoutRepeats(
-    results.flatMap((each) => each.failures),
-    keyOfFailure,
-  );
-  const undecided = withoutRepeats(
-    results.flatMap((each) => each.undecided),
-    ({ seed }) => seed,
-  );
-  const nondeterministic = withoutRepeats(
-    results.flatMap((each) => each.nondeterministic),
-    ({ seed }) => seed,
-  );
-  return { ...chosen, result: { ...chosen.result, failures, undecided, nondeterministic } };
+  return chosen;
+}
+
+/** Returns a result that reports the same findings, but adds nothing to the totals. */
+function findingsOf(result: CampaignResult): CampaignResult {
+  const { scenario, failures, undecided, nondeterministic, broken } = result;
+  const remarks = result.remarks.map((remark) => ({ ...remark, seeds: 0 }));
+  const empty = new CampaignTotals().result(scenario, 'seeds', 0);
+  return { ...empty, failures, undecided, nondeterministic, broken, remarks };
 }
 
 /** Keeps the last item with each key. */
@@ -185,21 +216,25 @@ function addResults(results: readonly CampaignResult[], wallMillis: number): Cam
   const totals = new CampaignTotals();
   for (const result of results) {
     totals.add(result);
-    totals.nondeterministic.push(...result.nondeterministic);
     totals.verifiedSeeds += result.verifiedSeeds;
   }
-  // Every shard repeats the fault-free run, and a later commit can repeat any seed.
+  // Every shard repeats the fault-free run, and another attempt or campaign can repeat any seed.
   const failures = withoutRepeats(
     results.flatMap((each) => each.failures),
     keyOfFailure,
   );
-  for (const seeds of [failures, totals.undecided, totals.nondeterministic]) seeds.sort(bySeed);
+  const undecided = withoutRepeats(totals.undecided, ({ seed }) => seed);
+  const nondeterministic = withoutRepeats(
+    results.flatMap((each) => each.nondeterministic),
+    ({ seed }) => seed,
+  );
+  for (const seeds of [failures, undecided, nondeterministic]) seeds.sort(bySeed);
   failures.sort((left, right) => Number(right.seed === NO_FAULTS) - Number(left.seed === NO_FAULTS));
   [totals.broken] = results.flatMap(({ broken }) => broken ?? []).sort(bySeed);
   // An unfinished shard is reported as missing, because the merge itself wasn't interrupted.
   const ends = results.map(({ endedBy }): CampaignEnd => (endedBy === 'interrupted' ? 'time' : endedBy));
   const endedBy = CAMPAIGN_ENDS.findLast((end) => ends.includes(end))!;
-  return { ...totals.result(results[0]!.scenario, endedBy, wallMillis), failures };
+  return { ...totals.result(results[0]!.scenario, endedBy, wallMillis), failures, undecided, nondeterministic };
 }
 
 /** Removes `story` from all but the first failure of each finding, since every shard may have generated one. */

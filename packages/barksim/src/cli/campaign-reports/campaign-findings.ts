@@ -102,10 +102,10 @@ function recurrence(terminal: Terminal, { savedFile: file, failure }: SavedFailu
 }
 
 function violation(terminal: Terminal, report: CampaignReport, failures: FailureGroup): CampaignFinding {
-  const [{ seed, title, failure }] = failures;
+  const [{ seed, title, failure, options = report.options }] = failures;
   const { scenario } = report.result;
   const command = failingSeedLine(terminal, scenario, seed, {
-    ...report.options,
+    ...options,
     ...(failure?.options.strict === true ? { strict: true } : {}),
   });
   const count = describeFailed(report.result, failures);

@@ -23,12 +23,12 @@ export const jsonReporter: CampaignReporter = {
         property: failure?.violation.property ?? null,
         isOutdated,
       })),
-      failures: failures.map(({ seed, property, title, failure }) => ({
+      failures: failures.map(({ seed, property, title, failure, options: ownOptions }) => ({
         seed,
         property,
         title,
         harm: failure?.violation.harm ?? null,
-        command: failingSeedLine(terminal, result.scenario, seed, options),
+        command: failingSeedLine(terminal, result.scenario, seed, ownOptions ?? options),
         file: files.get(keyOfFailure({ seed, title })) ?? null,
         smallFile: smallFiles.get(keyOfFailure({ seed, title })) ?? null,
         story: failure?.story === undefined ? null : storyInLines(failure.story),

@@ -45,6 +45,16 @@ it('exits with 2 if a shard is missing and the others pass', async () => {
   expect(await barksim(['merge', 'a'])).toMatchObject({ status: 2, stdout });
 });
 
+it('reports the failures of a campaign with other options, and the commands that reproduce them', async () => {
+  const [failure] = parsed(await barksim([...CAMPAIGN, '--shard', '1/1', '--out', 'a', '--json'])).failures;
+  await barksim(['fuzz', 'ticks', '--seeds', '2', '--shard', '1/1', '--out', 'b']);
+  const merged = await barksim(['merge', 'a', 'b', '--json']);
+  expect(merged.status).toBe(1);
+  expect(parsed(merged)).toMatchObject({ seedsRun: 2, missing: [expect.stringContaining('the totals leave out')] });
+  expect(parsed(merged).failures[0]).toEqual(failure);
+  expect((await barksim(['merge', 'a', 'b'])).stdout).toContain(' 6 seeds failed');
+});
+
 it('a shard resumes with the same command, but not after its code or options change', SLOW, async () => {
   const command = [...CAMPAIGN, '--shard', '1/1', '--out', 'a'];
   await barksim(command);
