@@ -7,11 +7,12 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { SLOW } from '../../../testing/test-kit.ts';
 import { keyOfFailure, verdictOf, type Checkpoint } from '../src/campaign/campaign-result.ts';
 import { mergeShards } from '../src/campaign/merge-shards.ts';
-import { runCampaign } from '../src/campaign/run-campaign.ts';
+import { runCampaign, type CampaignOptions } from '../src/campaign/run-campaign.ts';
 import { findFurthestAttempt, identifyCampaign, newShardFile, writeShardFile } from '../src/campaign/shard-file.ts';
 import { writeFailureFile } from '../src/failure/failure-file.ts';
 import type { SeedOptions } from '../src/seed-options.ts';
 import { firstSeeds, seedsAt, seedsOfShard, type SeedSequence } from '../src/seeds/seed-sequence.ts';
+import { Verifier } from '../src/verify/verifier.ts';
 import { tokenRing } from './support/token-ring.mjs';
 
 const PLANTED: SeedOptions = { bug: 'D1' };
@@ -38,6 +39,7 @@ interface Part {
   readonly code?: string;
   /** Interrupts the shard once this many seeds have run. */
   readonly stopsAfter?: number;
+  readonly more?: Partial<CampaignOptions>;
 }
 
 /** Runs or resumes one shard, and writes its progress and failures. Returns the shard file's path. */
@@ -62,6 +64,7 @@ async function runShard({ number, count, ...rest }: Part): Promise<string> {
       signal: stop.signal,
       onProgress: ({ seedsRun }) => seedsRun >= (rest.stopsAfter ?? Infinity) && stop.abort(),
       onFailure: (found) => files.set(keyOfFailure(found), writeFailureFile(out, found.failure!)),
+      ...rest.more,
     },
     undefined,
     { earlier, save },
@@ -165,6 +168,30 @@ describe('a shard', () => {
     await runShard({ number: 1, count: 1, into: 'one' });
     await runShard({ number: 1, count: 1, into: 'two', stopsAfter: 2 });
     expect(totalsOf('one', 'two')).toEqual(totalsOf('one'));
+  });
+});
+
+describe('a shard with `verify`', () => {
+  const verify = { every: 3, catalogUrl: new URL('support/token-ring.mjs', import.meta.url).href };
+  const part = { number: 1, count: 1, options: { ...PLANTED, strict: true } };
+
+  it('resumes with the result of an undisturbed one, and compares the seeds of all attempts', async () => {
+    const compare = vi.spyOn(Verifier.prototype, 'compareInChildProcess').mockResolvedValue([]);
+    await runShard({ ...part, into: 'whole', more: { verify } });
+    for (const stopsAfter of [1, 2, Infinity]) await runShard({ ...part, into: 'cut', stopsAfter, more: { verify } });
+    expect(totalsOf('cut')).toEqual({ ...totalsOf('whole'), verifiedSeeds: 7 });
+    expect(compare.mock.lastCall![0]).toEqual(compare.mock.calls[0]![0]);
+  });
+
+  it.each([false, true])('resumes after a signal during the last comparison, if `bail` is %s', async (bail) => {
+    const compare = vi.spyOn(Verifier.prototype, 'compareInChildProcess').mockResolvedValue([]);
+    await runShard({ ...part, into: 'whole', more: { verify, bail } });
+    const stop = new AbortController();
+    compare.mockImplementationOnce(async () => (stop.abort(), []));
+    await runShard({ ...part, into: 'cut', more: { verify, bail, signal: stop.signal } });
+    expect(totalsOf('cut').missing).toEqual([expect.stringContaining('unfinished')]);
+    await runShard({ ...part, into: 'cut', more: { verify, bail } });
+    expect(totalsOf('cut')).toEqual(totalsOf('whole'));
   });
 });
 

@@ -202,6 +202,8 @@ class Campaign {
     for (const [seed, fingerprint] of Object.entries(verified)) this.#verified.set(seed, fingerprint);
     this.#nextSeed = result.seedsRun;
     this.#nextNamed = namedSeeds.length;
+    // An attempt can be interrupted after `bail` has ended its seeds, for example while `verify` compares them.
+    if (bails(this.#options.bail, { ...result, failing: result.failures })) this.#endedBy = 'bail';
   }
 
   async run(): Promise<CampaignResult> {

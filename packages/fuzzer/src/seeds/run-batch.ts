@@ -378,7 +378,10 @@ function runChecked(
 /** Whether these results should end the campaign, given its `bail` option. */
 export function bails(
   bail: BatchTask['bail'] = false,
-  { failing, nondeterministic }: Pick<BatchResult, 'failing' | 'nondeterministic'>,
+  {
+    failing,
+    nondeterministic,
+  }: { failing: readonly Pick<ViolatingSeed, 'property' | 'title'>[]; nondeterministic: readonly unknown[] },
 ): boolean {
   if (bail === false) return false;
   return nondeterministic.length > 0 || failing.some(({ property, title }) => [true, property, title].includes(bail));
