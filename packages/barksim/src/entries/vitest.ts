@@ -4,6 +4,7 @@ import { describe, test, type RunnerTestCase, type SuiteAPI, type TestAPI } from
 import { findLayout } from '@barksim/project';
 import { trapModules, type Scenario } from '@barksim/sim-core';
 import { quoted, withVariable } from '../output/command-lines.ts';
+import { localCommand } from '../output/terminal.ts';
 import { checkSeeds } from '../test-runners/check-seeds.ts';
 import { checkArguments, type SimulationOptions } from '../test-runners/options.ts';
 import { checkSavedFailure, savedFailuresOf } from '../test-runners/saved-failure.ts';
@@ -65,7 +66,7 @@ function simTestOf(add: TestAPI | TestAPI['only'], addGroup: SuiteAPI | SuiteAPI
 
 /** Returns the command that runs a test again. */
 function commandOf({ file }: RunnerTestCase, name: string): string {
-  return `npx vitest run ${quoted(file.name)} -t ${quoted(escapeRegExp(name))}`;
+  return `${localCommand('vitest')} run ${quoted(file.name)} -t ${quoted(escapeRegExp(name))}`;
 }
 
 /** Escapes a test name for Vitest's `-t` option, which expects a regular expression. */

@@ -106,20 +106,29 @@ function isSet(value: string | undefined): boolean {
   return value !== undefined && value !== '';
 }
 
-/** How each package manager runs a project's own barksim, by its name in `npm_config_user_agent`. */
-const LOCAL_COMMANDS = new Map([
-  ['npm', 'npx barksim'],
-  ['pnpm', 'pnpm exec barksim'],
-  ['yarn', 'yarn barksim'],
-  ['bun', 'bunx barksim'],
+/** How each package manager runs a project's own programs, by its name in `npm_config_user_agent`. */
+const LAUNCHERS = new Map([
+  ['npm', 'npx'],
+  ['pnpm', 'pnpm exec'],
+  ['yarn', 'yarn'],
+  ['bun', 'bunx'],
 ]);
+
+function findLauncher(env: NodeJS.ProcessEnv): string | undefined {
+  const [manager = ''] = env['npm_config_user_agent']?.split('/') ?? [];
+  return LAUNCHERS.get(manager);
+}
+
+/** Returns the command for one of the project's programs, using the package manager that started this process. */
+export function localCommand(program: string): string {
+  return `${findLauncher(process.env) ?? 'npx'} ${program}`;
+}
 
 /** Returns the command that the user should type to run barksim again. `started` is the script that is running. */
 export function findCommandName(env: NodeJS.ProcessEnv, started = 'barksim'): string {
   if (env['npm_lifecycle_event'] === 'barksim') return 'npm run -s barksim --';
-  const [manager = ''] = env['npm_config_user_agent']?.split('/') ?? [];
-  const local = LOCAL_COMMANDS.get(manager);
-  if (local !== undefined && started.split(path.sep).includes('node_modules')) return local;
+  const launcher = findLauncher(env);
+  if (launcher !== undefined && started.split(path.sep).includes('node_modules')) return `${launcher} barksim`;
   if (path.basename(started) !== 'barksim') return `node ${path.relative(process.cwd(), started)}`;
   // A project's `node_modules/.bin` isn't on the shell's PATH.
   return path.basename(path.dirname(started)) === '.bin' ? 'npx barksim' : 'barksim';

@@ -6,6 +6,7 @@ import type { Failure, Scenario } from '@barksim/sim-core';
 import { maskPrivateValues } from '@barksim/wire';
 import { largerBudgetFor, quoted } from '../output/command-lines.ts';
 import { describeCredentials } from '../output/out-directory.ts';
+import { localCommand } from '../output/terminal.ts';
 import { withCommit } from '../project/commit.ts';
 import { addStory, shrinkFailure } from '../runs/runs.ts';
 import type { SimulationTest } from './options.ts';
@@ -54,7 +55,7 @@ export function saveFailure(test: SimulationTest, failure: Failure, shrunk?: Fai
 
 export function debugLine(scenario: Scenario, file: string): string {
   if (isInTestFile(scenario)) return `Saved:  ${file}. To debug it, move the scenario to a sim/*.sim.ts file.`;
-  return `Debug:  npx barksim debug ${quoted(file)}`;
+  return `Debug:  ${localCommand('barksim')} debug ${quoted(file)}`;
 }
 
 /**
@@ -64,7 +65,8 @@ export function debugLine(scenario: Scenario, file: string): string {
 function howToShrinkFurther(scenario: Scenario, file: string, shrunk: Failure): string[] {
   const maxEvents = largerBudgetFor(shrunk);
   if (maxEvents === undefined) return [];
-  if (!isInTestFile(scenario)) return [`Shrink further: npx barksim shrink ${quoted(file)} --max-events ${maxEvents}`];
+  if (!isInTestFile(scenario))
+    return [`Shrink further: ${localCommand('barksim')} shrink ${quoted(file)} --max-events ${maxEvents}`];
   return [`Shrink further: delete the saved file and set the option shrink: { maxEvents: ${maxEvents} }`];
 }
 

@@ -109,6 +109,11 @@ describe('a saved failure', () => {
     expect(await run(diceWithBug())).not.toContain('still fails');
   });
 
+  it('is opened with the package manager that runs the tests', async () => {
+    vi.stubEnv('npm_config_user_agent', 'yarn/4.0.0 npm/?');
+    expect(await run(dice(), { bug: 'loaded' })).toContain('\nDebug:  yarn barksim debug ');
+  });
+
   it('is not replayed if it came from a known bug', async () => {
     expect(await run(dice(), { bug: 'loaded' })).toMatch(/\nDebug: {2}npx barksim debug .*\.small\.json'?$/);
     expect(await run(dice())).toBe('');
