@@ -1,7 +1,8 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { nodeKindsOf, SECOND, SeededStreams, type Scenario } from '@barksim/sim-core';
 import { sized, SLOW } from '../../../testing/test-kit.ts';
-import { runCampaign, type CampaignOptions } from '../src/campaign/run-campaign.ts';
+import type { CampaignOptions } from '../src/campaign/campaign-options.ts';
+import { runCampaign } from '../src/campaign/run-campaign.ts';
 import { verdictOf, type CampaignResult } from '../src/campaign/campaign-result.ts';
 import { replayFailure } from '../src/failure/replay-failure.ts';
 import { PoolRunner, type WorkerPool } from '../src/seeds/batch-runner.ts';

@@ -1,7 +1,8 @@
 import { runSeed, type Scenario } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
 import type { Checkpoint } from '../src/campaign/campaign-result.ts';
-import { runCampaign, type CampaignProgress } from '../src/campaign/run-campaign.ts';
+import type { CampaignProgress } from '../src/campaign/campaign-options.ts';
+import { runCampaign } from '../src/campaign/run-campaign.ts';
 import { RunSum } from '../src/seeds/run-totals.ts';
 import { runBatch } from '../src/seeds/run-batch.ts';
 import { bySeed, firstSeeds, seedsOfShard } from '../src/seeds/seed-sequence.ts';

@@ -11,121 +11,22 @@
  * budget or an interruption only affects which seeds run. The same order lets a campaign resume from a checkpoint.
  */
 import { performance } from 'node:perf_hooks';
-import {
-  callFromEventLoop,
-  NO_FAULTS,
-  NOTHING_TESTED,
-  type Gap,
-  type NamedGroup,
-  type RunReport,
-  type Scenario,
-} from '@barksim/sim-core';
-import { findDivergence } from '../divergence/find-divergence.ts';
+import { callFromEventLoop, NO_FAULTS, NOTHING_TESTED, type NamedGroup, type RunReport } from '@barksim/sim-core';
 import { rejectBrokenSeed } from '../seeds/broken-seed.ts';
 import type { ColdRun } from '../seeds/cold-run.ts';
-import { examineFailure } from '../seeds/examine-failure.ts';
 import { withCampaignGaps } from './campaign-gaps.ts';
-import { inlineRunner, PoolRunner, runLanes, type BatchRunner, type WorkerOptions } from '../seeds/batch-runner.ts';
+import { inlineRunner, PoolRunner, runLanes, type BatchRunner } from '../seeds/batch-runner.ts';
 import { bails, type BatchResult, type BatchTask, type ViolatingSeed } from '../seeds/run-batch.ts';
-import {
-  bySeed,
-  checkSeeds,
-  groupsOfShard,
-  hasCostlyRuns,
-  isAmongFirst,
-  isNamedSeed,
-  sampledEventsOf,
-  seedsAt,
-  type SeedSequence,
-} from '../seeds/seed-sequence.ts';
+import { bySeed, checkSeeds, groupsOfShard, hasCostlyRuns, isAmongFirst, seedsAt } from '../seeds/seed-sequence.ts';
 import { StartError } from '../seeds/start-watch.ts';
 import { runSeedWithin, type DescribeTrace } from '../seeds/stoppable.ts';
-import { Verifier, type VerifyOptions } from '../verify/verifier.ts';
+import { Verifier } from '../verify/verifier.ts';
 import { BatchSize } from './batch-size.ts';
-import {
-  CampaignTotals,
-  type CampaignEnd,
-  type CampaignFailure,
-  type CampaignResult,
-  type Checkpoint,
-} from './campaign-result.ts';
+import { CampaignFindings } from './campaign-findings.ts';
+import type { CampaignOptions, CampaignProgress, CheckpointStore } from './campaign-options.ts';
+import { CampaignTotals, type CampaignEnd, type CampaignResult, type Checkpoint } from './campaign-result.ts';
 
-const DEFAULT_EXAMINED_PER_TITLE = 200;
 const CHECKPOINT_EVERY_MILLIS = 30_000;
-
-export interface CampaignOptions {
-  readonly scenario: Scenario;
-  readonly seeds: SeedSequence;
-  /** Named seeds to run before `seeds`. Each one identifies a specific test case. Default: the scenario's. */
-  readonly namedSeeds?: readonly string[] | undefined;
-  /** Whether this is one shard of a larger campaign. If so, `barksim merge` checks for untested parts later. */
-  readonly isShard?: boolean;
-  /** Options for every run. If they include a plan, all seeds use that plan's settings and faults. */
-  readonly run?: BatchTask['options'];
-  /**
-   * Wall-clock time after which no new seeds are started, though at least one numbered seed always runs. If this is
-   * set, all of the scenario's `namedSeeds` are scheduled before the numbered ones.
-   */
-  readonly timeBudgetMillis?: number;
-  /**
-   * Stops at the first failing or nondeterministic seed. Pass a property name or finding title to keep going past other
-   * failures.
-   */
-  readonly bail?: boolean | string;
-  /** Records which lines and error handlers run in Node.js processes. */
-  readonly codeCoverage?: boolean;
-  /** Runs seeds in worker threads. By default, they run in the current thread. */
-  readonly workers?: WorkerOptions;
-  /** A runner to use instead of `workers`, so that its threads can outlive the campaign. The caller must close it. */
-  readonly runner?: BatchRunner;
-  /** CPU time limit for each run in the current thread. Default: none. Workers have their own limit. */
-  readonly seedLimitMillis?: number;
-  /** Whether a sample of the seeds also runs twice in strict mode. Default: true. Benchmarks turn it off. */
-  readonly checksSample?: boolean;
-  /** Runs every seed several times and diagnoses any differences. Requires `run.strict`. */
-  readonly verify?: VerifyOptions;
-  /** Maximum number of failing seeds per finding to keep details for. The rest are only listed. Default: 200. */
-  readonly examinedPerTitle?: number;
-  /**
-   * If a seed cannot run, return the result with the reason in `broken`. By default, `runCampaign` throws, because an
-   * empty list of failures would be misleading.
-   */
-  readonly returnsBroken?: boolean;
-  /** Stops the campaign early. The result contains the failures so far. */
-  readonly signal?: AbortSignal;
-  /**
-   * Called when the fault-free run reveals an untested part of the scenario. Not called if the campaign stops after
-   * that run.
-   */
-  readonly onGap?: (gap: Gap) => void;
-  /** Called for each violation, in seed order, before the seed is rerun. */
-  readonly onViolation?: (violation: ViolatingSeed) => void;
-  /** Called for each failure, in seed order. Its `story` field isn't set yet. */
-  readonly onFailure?: (failure: CampaignFailure) => void;
-  readonly onProgress?: (progress: CampaignProgress) => void;
-}
-
-/** Keeps a campaign's progress across processes. */
-export interface CheckpointStore {
-  /** Where to resume. It must come from the same code and options, though the time budget can differ in length. */
-  readonly earlier: Checkpoint | undefined;
-  /** Called at the start, at each new finding, every half minute and at the end. */
-  save(checkpoint: Checkpoint): void;
-}
-
-export interface CampaignProgress {
-  /** Whether the campaign is listing its named seeds (fixed test cases), running them, or running numbered seeds. */
-  readonly stage: 'listing' | 'named' | 'numbered';
-  /** Wall-clock time since the start of the stage. 0 before the first seed. */
-  readonly stageMillis: number;
-  /** Number of named seeds (fixed test cases) that have run in the current stage, out of `namedCount`. */
-  readonly namedRun: number;
-  readonly namedCount: number;
-  readonly seedsRun: number;
-  /** Number of runs that have failed, including the fault-free run. */
-  readonly failures: number;
-  readonly wallMillis: number;
-}
 
 /**
  * Runs a scenario with many seeds. At least one seed runs unless the campaign is interrupted. Throws if a seed can't
@@ -153,6 +54,7 @@ class Campaign {
   /** Fingerprints by seed. At the end, `verify` reruns these seeds in a child process and compares the results. */
   readonly #verified = new Map<string, string>();
   readonly #totals = new CampaignTotals();
+  readonly #findings: CampaignFindings;
   readonly #batchSize = new BatchSize();
   readonly #startedAt = performance.now();
   readonly #store: CheckpointStore | undefined;
@@ -163,7 +65,6 @@ class Campaign {
   /** Finished batches that are waiting for an earlier batch, keyed by position. */
   readonly #waiting = new Map<number, BatchResult & { readonly named: readonly string[] | undefined }>();
   readonly #isCanceled = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
-  readonly #examined = new Map<string, number>();
   /** The campaign's first run, kept until a batch has repeated it for comparison. */
   #coldRun: ColdRun | undefined;
   #firstReport: RunReport | undefined;
@@ -183,21 +84,18 @@ class Campaign {
   constructor(options: CampaignOptions, describeTrace: DescribeTrace | undefined, store: CheckpointStore | undefined) {
     this.#options = options;
     this.#store = store;
-    if (store?.earlier !== undefined) this.#resume(store.earlier);
     const { scenario, runner, workers, seedLimitMillis } = options;
     const run = seedLimitMillis === undefined ? undefined : runSeedWithin(seedLimitMillis, describeTrace);
     this.#ownPool = runner === undefined ? workers && new PoolRunner(workers, !hasCostlyRuns(scenario)) : undefined;
     this.#runner = runner ?? this.#ownPool ?? inlineRunner(scenario, run);
     this.#verifier = options.verify && new Verifier(scenario, options.seeds, options.run ?? {}, options.verify);
+    this.#findings = new CampaignFindings(options, this.#totals, this.#verifier);
+    if (store?.earlier !== undefined) this.#resume(store.earlier);
   }
 
   #resume({ result, namedSeeds, verified }: Checkpoint): void {
     this.#totals.add(result);
-    this.#totals.nondeterministic.push(...result.nondeterministic);
-    for (const failure of result.failures) {
-      this.#totals.failures.push(failure);
-      this.#countFailure(failure);
-    }
+    this.#findings.resume(result);
     for (const seed of namedSeeds) this.#namedSeeds.add(seed);
     for (const [seed, fingerprint] of Object.entries(verified)) this.#verified.set(seed, fingerprint);
     this.#nextSeed = result.seedsRun;
@@ -234,7 +132,7 @@ class Campaign {
   }
 
   #save(endedBy: CampaignEnd): void {
-    this.#saved = { wallMillis: this.#wallMillis(), findings: this.#countFindings() };
+    this.#saved = { wallMillis: this.#wallMillis(), findings: this.#findings.count };
     this.#store?.save({
       result: this.#result(endedBy),
       namedSeeds: [...this.#namedSeeds],
@@ -244,12 +142,8 @@ class Campaign {
 
   #saveIfDue(): void {
     const isDue = this.#wallMillis() - this.#saved.wallMillis >= CHECKPOINT_EVERY_MILLIS;
-    const hasNews = this.#countFindings() > this.#saved.findings;
+    const hasNews = this.#findings.count > this.#saved.findings;
     if (this.#endedBy === undefined && (isDue || hasNews)) this.#save('interrupted');
-  }
-
-  #countFindings(): number {
-    return this.#examined.size + Math.min(this.#totals.nondeterministic.length, 1);
   }
 
   /** Runs the first batch alone, so that later ones can reuse its profiling run and its memory measurement. */
@@ -300,7 +194,7 @@ class Campaign {
       this.#totals.addGaps(gaps);
       for (const gap of gaps) this.#options.onGap?.(gap);
       for (const remark of remarks) this.#totals.addRemark({ ...remark, seeds: 0 });
-      await callFromEventLoop(() => failing.forEach((each) => this.#addFailure(each)));
+      await callFromEventLoop(() => failing.forEach((each) => this.#findings.addFailure(each)));
       return this.#saveIfDue();
     }
     await callFromEventLoop(() => this.#add(batch));
@@ -384,7 +278,7 @@ class Campaign {
     const mismatches = await this.#verifier.compareInChildProcess(this.#verified, signal);
     if (signal?.aborted === true) this.#endedBy = 'interrupted';
     else this.#totals.verifiedSeeds = this.#verified.size;
-    for (const seed of mismatches) await callFromEventLoop(() => this.#addNondeterministic(seed, true));
+    for (const seed of mismatches) await callFromEventLoop(() => this.#findings.addNondeterministic(seed, true));
   }
 
   #addFinished(): void {
@@ -415,9 +309,9 @@ class Campaign {
     // Report progress first, because rerunning failing seeds can take a while.
     if (batch.failing.length > 0) this.#reportProgress(batch.failing);
     for (const [seed, fingerprint] of batch.verified) this.#verified.set(seed, fingerprint);
-    if (batch.warmRun?.mismatch !== undefined) this.#addColdMismatch(batch.warmRun.mismatch);
-    for (const seed of batch.nondeterministic) this.#addNondeterministic(seed);
-    for (const failing of batch.failing) this.#addFailure(failing);
+    if (batch.warmRun?.mismatch !== undefined) this.#findings.addColdMismatch(batch.warmRun.mismatch);
+    for (const seed of batch.nondeterministic) this.#findings.addNondeterministic(seed);
+    for (const failing of batch.failing) this.#findings.addFailure(failing);
     if (batch.broken !== undefined) this.#endedBy = 'broken';
     else if (bails(this.#options.bail, batch)) this.#endedBy = 'bail';
     const endsNumbered = batch.seedsRun > 0 && this.#totals.seedsRun === this.#options.seeds.count;
@@ -434,61 +328,6 @@ class Campaign {
     const { startMillis, ...current } = this.#current;
     const stageMillis = this.#nextBatch === 0 ? 0 : wallMillis - startMillis;
     this.#options.onProgress?.({ ...current, stageMillis, seedsRun, failures: failed, wallMillis });
-  }
-
-  #addFailure(failing: ViolatingSeed): void {
-    const { seed, property, title, severity, eventIndex } = failing;
-    const found = { seed, property, title, ...(severity && { severity }), eventIndex };
-    // Every attempt repeats the fault-free run.
-    const earlier = seed === NO_FAULTS ? this.#store?.earlier?.result.failures : undefined;
-    if (earlier?.some((known) => known.seed === seed && known.title === title)) return;
-    this.#options.onViolation?.(failing);
-    const examined = this.#countFailure(failing);
-    const limit = this.#options.examinedPerTitle ?? DEFAULT_EXAMINED_PER_TITLE;
-    if (examined >= limit) return this.#report({ ...found, failure: undefined });
-    if (examined > 0) return this.#report({ ...found, failure: failing.failure });
-    const { scenario, run = {} } = this.#options;
-    const options = failing.isStrict ? { ...run, strict: true } : run;
-    const { failure, divergence } = examineFailure(scenario, seed, options, failing);
-    if (divergence !== undefined && !this.#hasMismatch(seed)) this.#totals.nondeterministic.push({ seed, divergence });
-    this.#report({ ...found, failure });
-  }
-
-  /** Counts a failure, and returns the number of earlier ones with the same title. */
-  #countFailure({ seed, title }: Pick<CampaignFailure, 'seed' | 'title'>): number {
-    // Named seeds have their own limit, because the result lists them first even if they run last.
-    const key = JSON.stringify([title, isNamedSeed(seed)]);
-    const count = this.#examined.get(key) ?? 0;
-    this.#examined.set(key, count + 1);
-    return count;
-  }
-
-  #addNondeterministic(seed: string, isInChildProcess = false): void {
-    if (this.#hasMismatch(seed)) return;
-    const { scenario, run = {} } = this.#options;
-    const diagnosed = this.#verifier?.explain(seed, isInChildProcess);
-    // Tracing is slow, so stop at the same event as the runs that were compared.
-    const compared = run.strict === true ? run : { ...run, maxEvents: sampledEventsOf(scenario, seed, true) };
-    this.#totals.nondeterministic.push(diagnosed ?? { seed, divergence: findDivergence(scenario, seed, compared) });
-  }
-
-  /**
-   * Records that repeating the campaign's first run gave a different result. The difference can't be traced, because
-   * only the first run saw freshly loaded modules.
-   */
-  #addColdMismatch(summary: string): void {
-    if (this.#hasMismatch(NO_FAULTS)) return;
-    const divergence = { summary, between: ['a cold run', 'a warm run'] } as const;
-    this.#totals.nondeterministic.push({ seed: NO_FAULTS, divergence });
-  }
-
-  #hasMismatch(seed: string): boolean {
-    return this.#totals.nondeterministic.some((known) => known.seed === seed);
-  }
-
-  #report(failure: CampaignFailure): void {
-    this.#totals.failures.push(failure);
-    this.#options.onFailure?.(failure);
   }
 
   #wallMillis(): number {
