@@ -1,18 +1,14 @@
 /** `barksim fuzz`: runs a scenario or program files with many seeds. */
 import fs from 'node:fs';
 import os from 'node:os';
-import path from 'node:path';
 import type { InferredOptionTypes } from 'yargs';
 import { printable } from '@barksim/debugger';
 import { findLayout, isDivergenceError, isTimeoutError, isUsageError, UsageError } from '@barksim/project';
-import { callFromEventLoop, counted, DivergenceError, NO_FAULTS, titleOf } from '@barksim/sim-core';
+import { callFromEventLoop, counted, NO_FAULTS, titleOf } from '@barksim/sim-core';
 import { findUserErrorLocation } from '@barksim/sim-core/built-in-sources';
 import {
   describeError,
-  findSavedFailures,
-  findUnshrunkFailures,
   firstSeeds,
-  groupSavedFailures,
   hasCostlyRuns,
   identifyCampaign,
   keyOfFailure,
@@ -32,7 +28,6 @@ import {
 import { CampaignReports, REPORT_OPTIONS } from '../../cli/campaign-reports/campaign-reports.ts';
 import { defineCommand, type CommandContext } from '../../cli/command.ts';
 import { untilInterrupted } from '../../cli/interruption.ts';
-import { runLimited } from '../../cli/limited-run.ts';
 import { openScenario, PROGRAM_OPTIONS, SCENARIO_ARGUMENT, type OpenScenario } from '../../cli/named-scenario.ts';
 import { pageFileOf, renderFailurePage, type Recording } from '../../cli/page/failure-page.ts';
 import { COVERAGE_OPTION, OUT_OPTION, RUN_OPTIONS, SEED_TIME_OPTION, seedOptions } from '../../cli/shared-options.ts';
@@ -40,18 +35,17 @@ import { EXIT, type ExitStatus } from '../../exit-status.ts';
 import { asInteger, asMillis, asSeeds, asShard } from '../../input/option-values.ts';
 import { failuresByTitle, type CampaignReport, type SavedFailure } from '../../output/campaign-report.ts';
 import { checkCodeCoverage } from '../../output/code-coverage.ts';
-import { brokenSeedLine, replayLine, shrinkLine } from '../../output/command-lines.ts';
+import { brokenSeedLine, shrinkLine } from '../../output/command-lines.ts';
 import { checkOutDirectory, saveFailure } from '../../output/out-directory.ts';
 import { createProgress, withProgress, withRunProgress } from '../../output/progress.ts';
 import { printError, printHarnessError, printProblem } from '../../output/terminal.ts';
-import { isUnknownScenario, type Catalog } from '../../project/catalog.ts';
 import { hashCode } from '../../project/code-hash.ts';
 import { currentCommit } from '../../project/commit.ts';
-import { replaySavedFile } from '../../runs/replay-saved-file.ts';
 import { runCampaignWithoutStories } from '../../runs/runs.ts';
 import { EarlyReport } from './early-report.ts';
 import { explainFailure, type ExplainOptions } from './explain-failure.ts';
 import { findHarm } from './harm.ts';
+import { checkSavedFailures } from './saved-failures.ts';
 import { ShardStore } from './shard-store.ts';
 
 const DEFAULT_SEEDS = 1_000;
@@ -190,11 +184,8 @@ async function fuzz(context: CommandContext, plan: FuzzPlan): Promise<ExitStatus
   let result: CampaignResult;
   try {
     // Shards skip the saved failures, because every shard would report the same ones.
-    if (args.shard === undefined && args.bug === undefined) {
-      warnOfUnshrunk(plan);
-      await warnOfUnknownScenarios(context, plan);
-      saved = await withRunProgress(terminal, 'replaying saved failures', () => replaySaved(plan));
-    }
+    if (args.shard === undefined && args.bug === undefined)
+      saved = await checkSavedFailures(context, plan, args['seed-time']);
     result = await runPlan(plan, files, early, store);
     if (result.broken?.isUsageError === true) throw usageErrorOf(plan, result.broken);
   } catch (error) {
@@ -255,49 +246,6 @@ function usageErrorOf({ terminal, scenario, options }: FuzzPlan, broken: BrokenS
   if (seed === NO_FAULTS) return new UsageError(message);
   const command = brokenSeedLine(terminal, scenario.name, broken, options);
   return new UsageError(`${scenario.name} cannot run seed ${seed}: ${message}\n  | Reproduce: ${command}`);
-}
-
-/**
- * Warns about saved failures that aren't replayed because they were never shrunk. Uses standard error so that the
- * warning shows up with every reporter.
- */
-function warnOfUnshrunk({ terminal, scenario, failures }: FuzzPlan): void {
-  const files = findUnshrunkFailures(failures, scenario.name);
-  if (files[0] === undefined) return;
-  const skipped = `skipped ${counted(files.length, 'saved failure')} in ${failures}`;
-  const reason = 'only shrunk ones are replayed';
-  const remedy = "Delete what you don't need. To keep a file as a test, shrink it while it still fails";
-  printProblem(terminal, `${skipped}, because ${reason}. ${remedy}: ${shrinkLine(terminal, files[0])}`);
-}
-
-/** Warns about saved failures whose scenario is unknown. It's only a warning, since a test file may define it. */
-async function warnOfUnknownScenarios(catalog: Catalog, { terminal, scenario, failures }: FuzzPlan): Promise<void> {
-  const skipped: string[] = [];
-  for (const [name, files] of groupSavedFailures(failures))
-    if (name !== scenario.name && (await isUnknownScenario(catalog, name))) skipped.push(...files);
-  if (skipped.length === 0) return;
-  const problem = `skipped ${counted(skipped.length, 'saved failure')} whose scenario isn't in \`barksim list\``;
-  const remedy =
-    "If a scenario's file is elsewhere, add it to `scenarios` in barksim.config.ts. " +
-    'If you renamed or removed a scenario, update "scenario" in its failure files or delete them';
-  printError(terminal, printable(`barksim: ${problem}: ${skipped.join(', ')}. ${remedy}`));
-}
-
-async function replaySaved({ terminal, scenario, catalogUrl, failures, args }: FuzzPlan): Promise<SavedFailure[]> {
-  const limits = { catalogUrl, limitMillis: args['seed-time'] };
-  const saved: SavedFailure[] = [];
-  for (const file of findSavedFailures(failures, scenario.name)) {
-    const { replay, similar, isOutdated, warning } = await replaySavedFile(scenario, file, (run, work) =>
-      runLimited({ ...run, ...limits }, work),
-    );
-    if (replay.divergence !== undefined)
-      throw new DivergenceError(`two replays of ${file} differ. To see how: ${replayLine(terminal, file)}`);
-    if (warning !== undefined) printError(terminal, printable(`barksim: ${warning}`));
-    const similarFile = similar && saveFailure(terminal, path.dirname(file), similar.failure);
-    const failure = similar?.failure ?? replay.failure;
-    saved.push({ savedFile: file, file: similarFile ?? file, failure, isSimilar: similar !== undefined, isOutdated });
-  }
-  return saved;
 }
 
 /** Runs the campaign. Saves each failure as soon as it is found, so that none are lost to an interruption. */
