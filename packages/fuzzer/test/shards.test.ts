@@ -188,7 +188,10 @@ describe('a shard with `verify`', () => {
     const compare = vi.spyOn(Verifier.prototype, 'compareInChildProcess').mockResolvedValue([]);
     await runShard({ ...part, into: 'whole', more: { verify, bail } });
     const stop = new AbortController();
-    compare.mockImplementationOnce(async () => (stop.abort(), []));
+    compare.mockImplementationOnce(async () => {
+      stop.abort();
+      return [];
+    });
     await runShard({ ...part, into: 'cut', more: { verify, bail, signal: stop.signal } });
     expect(totalsOf('cut').missing).toEqual([expect.stringContaining('unfinished')]);
     await runShard({ ...part, into: 'cut', more: { verify, bail } });

@@ -102,7 +102,7 @@ export class ModuleFiles {
     throw this.#explainMissing(`Cannot find module '${specifier}'${origin}`, request, importer, by);
   }
 
-  /** Returns the error that Node.js would throw. Its message says so if the module is only missing in the simulation. */
+  /** Returns the error that Node.js would throw. The message says if the module is only missing in the simulation. */
   #explainMissing(message: string, request: string, importer: string, by: ResolvedBy): Error {
     const { project } = this.#guest;
     const notFound = (reason = ''): Error =>
