@@ -92,7 +92,7 @@ func addHooks(r request) (map[string]string, error) {
 		}
 	}
 	if !found.hasCall {
-		return nil, errors.New("cannot find ClientEnd.Call(svcMeth, args, reply): expected the lab's own labrpc")
+		return nil, errors.New("cannot find ClientEnd.Call(svcMeth, args, reply): expected labrpc's original parameters")
 	}
 	if !found.hasPersister {
 		return nil, errors.New("cannot find the type Persister: expected the fields mu, raftstate and snapshot")

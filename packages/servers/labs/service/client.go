@@ -60,7 +60,6 @@ func (c *client) startBurst() {
 }
 
 func (c *client) start(command string) {
-	termBefore, ledBefore := c.rf.GetState()
 	index, term, isLeader := c.rf.Start(command)
 	if !isLeader {
 		return
@@ -69,13 +68,5 @@ func (c *client) start(command string) {
 	if elapsedMillis() >= options.FaultsEndMillis {
 		barksim.Expose("hasAcceptedAfterFaults", true)
 	}
-	// The state may have changed during the call, and then it proves nothing.
-	if termAfter, leadsAfter := c.rf.GetState(); termAfter != termBefore || leadsAfter != ledBefore {
-		return
-	}
-	if !ledBefore {
-		report(mistakes{Start: fmt.Sprintf("Start accepts %q, but GetState says that it isn't the leader", command)})
-	} else if term != termBefore {
-		report(mistakes{Start: fmt.Sprintf("Start returns term %d, but GetState returns term %d", term, termBefore)})
-	}
+	barksim.Expose("acceptedInTerm", term)
 }

@@ -104,7 +104,8 @@ func newWatchdog() func(takeLock func()) {
 		isLate = true
 		places := listWaits()
 		barksim.Expose("blockedAt", places)
-		barksim.Warn("Raft's lock is held while waiting", "goroutines are blocked at "+strings.Join(places, ", "))
+		text := "a goroutine may be waiting with Raft's lock held. They are at "
+		barksim.Warn("GetState takes over 100 ms", text+strings.Join(places, ", "))
 	})
 	return func(takeLock func()) {
 		timer.Reset(maxWait)

@@ -20,7 +20,6 @@ import (
 type mistakes struct {
 	Order    string `json:"order,omitempty"`
 	Snapshot string `json:"snapshot,omitempty"`
-	Start    string `json:"start,omitempty"`
 }
 
 var reported mistakes
@@ -28,7 +27,6 @@ var reported mistakes
 func report(found mistakes) {
 	reported.Order = cmp.Or(reported.Order, found.Order)
 	reported.Snapshot = cmp.Or(reported.Snapshot, found.Snapshot)
-	reported.Start = cmp.Or(reported.Start, found.Start)
 	barksim.Expose("mistakes", reported)
 }
 

@@ -5,7 +5,7 @@ import type { RaftView } from '@barksim/authoring/raft';
 import type { WasmState } from '@barksim/processes/wasm';
 import type { NodeId, WorldView } from '@barksim/sim-core';
 
-export const MISTAKES = ['order', 'snapshot', 'start'] as const;
+export const MISTAKES = ['order', 'snapshot'] as const;
 type Mistake = (typeof MISTAKES)[number];
 
 /** Stands for each command in a saved snapshot that is in the solution's own format. */
@@ -20,6 +20,8 @@ export interface Exposed {
   /** Whether the state machine has called `Snapshot` since the last boot. */
   readonly hasTakenSnapshot?: boolean;
   readonly hasSavedSnapshot?: boolean;
+  /** The term that `Start` returned when it last returned true. */
+  readonly acceptedInTerm?: number;
   /** Whether `Start` has returned true since the faults ended. */
   readonly hasAcceptedAfterFaults?: boolean;
   readonly mistakes?: Readonly<Partial<Record<Mistake, string>>>;
@@ -63,30 +65,41 @@ export const sameCommands: Check = observer(
   { [AGREEMENT]: 'disagreement' },
 );
 
+const ONE_ACCEPTOR = 'only one server accepts commands in a term';
+
+/** Only uses `Start`'s own results, because `GetState` may lag behind them. */
+export const oneAcceptor: Check = observer((view, report) => {
+  let acceptors: Record<number, NodeId> = {};
+  return {
+    afterEvent(node) {
+      const { acceptedInTerm: term } = exposedBy(view, node);
+      if (term === undefined || (acceptors[term] ??= node) === node) return;
+      const nodes = [acceptors[term], node];
+      const seen = `Start returns true and term ${term} on ${nodes.map((each) => view.nameOf(each)).join(' and ')}`;
+      report.violation(ONE_ACCEPTOR, 'Start only returns true on the leader, with its current term', seen, nodes);
+    },
+    countChecks: () => ({ [ONE_ACCEPTOR]: Object.keys(acceptors).length }),
+    save: () => acceptors,
+    load: (saved) => void (acceptors = saved),
+  };
+});
+
 interface MistakeCheck {
   readonly name: string;
   readonly expected: string;
   readonly isTested: (exposed: Exposed) => boolean;
 }
 
-const hasApplied = ({ applied = [] }: Exposed): boolean => applied.length > 0;
-
 export const inOrder: Check = withoutMistake('order', {
   name: 'applyCh delivers commands in order',
   expected: 'each command arrives once, at the next index, which is the one that Start returned',
-  isTested: hasApplied,
+  isTested: ({ applied = [] }) => applied.length > 0,
 });
 
 export const correctSnapshots: Check = withoutMistake('snapshot', {
   name: 'snapshots are correct',
   expected: 'a snapshot keeps the bytes and the index that were passed to Snapshot()',
   isTested: ({ snapshotIndex = 0 }) => snapshotIndex > 0,
-});
-
-export const honestStart: Check = withoutMistake('start', {
-  name: 'Start agrees with GetState',
-  expected: 'only the leader accepts a command, and it returns its current term',
-  isTested: hasApplied,
 });
 
 /** Unlike `always`, this only reads the event's server, which is faster, and only counts when `isTested` holds. */

@@ -9,8 +9,8 @@ import {
   appliesNewCommand,
   correctSnapshots,
   electsLeader,
-  honestStart,
   inOrder,
+  oneAcceptor,
   sameCommands,
   savesSnapshots,
   type Exposed,
@@ -83,7 +83,7 @@ export function labScenario(options: LabOptions): Scenario {
     recoversWithin: '30s',
     checks: [
       raftKit({ group: 'n', ...view, viewLags: true, termOf, electionTimeout: ELECTION_TIMEOUT, ...labStory(hasView) }),
-      ...(hasCommands ? [sameCommands, inOrder, honestStart, appliesNewCommand] : [electsLeader]),
+      ...(hasCommands ? [sameCommands, inOrder, oneAcceptor, appliesNewCommand] : [electsLeader]),
       ...(hasSnapshots ? [correctSnapshots, savesSnapshots] : []),
     ],
   });

@@ -64,8 +64,7 @@ describe('a tiny program', () => {
     ['B', 'errs-twice', 'applyCh delivers commands in order', 'at index 2 after index 0'],
     ['B', 'miscounts', 'applyCh delivers commands in order', 'at index 1, but Start returned index 2'],
     ['B', 'counts-from-zero', 'applyCh delivers commands in order', 'at index 0, but the lab counts from 1'],
-    ['B', 'always-accepts', 'Start agrees with GetState', "GetState says that it isn't the leader"],
-    ['B', 'returns-no-term', 'Start agrees with GetState', 'Start returns term 0, but GetState returns term 1'],
+    ['B', 'always-accepts', 'only one server accepts commands in a term', 'Start returns true and term 1 on n'],
     ['B', 'never-accepts', 'every server applies a new command after the faults', 'Start never returns true'],
     ['B', 'none', 'every server applies a new command after the faults', 'use --lab A'],
     ['D', 'only-applies', 'the servers save their snapshots', 'Snapshot() was called on n1, but no persister has one'],
@@ -85,7 +84,7 @@ describe('a tiny program', () => {
     ['jumps', `busy loop at ${lineOf('goto again')}`],
     ['storms', 'RPC storm'],
     ['calls', 'Fields.hidden is never sent'],
-    ['calls-with-lock', "Raft's lock is held while waiting"],
+    ['calls-with-lock', 'GetState takes over 100 ms'],
   ] as const)('only gets a warning if it %s', async ([mistake, warning]) => {
     const { verdict, remarks } = await runTiny('A', mistake);
     expect(verdict).toBe('pass');

@@ -189,9 +189,6 @@ func (rf *Raft) Start(command interface{}) (int, int, bool) {
 		go func() { rf.applyCh <- ApplyMsg{CommandValid: true, Command: command, CommandIndex: 1} }()
 		return 2, 1, true
 	}
-	if mistake == "returns-no-term" {
-		return 1, 0, rf.me == 0
-	}
 	return 1, 1, mistake == "always-accepts" || rf.me == 0 && mistake != "never-accepts"
 }
 
