@@ -1,7 +1,7 @@
 // @ts-check
 /**
  * `npm run compare-platforms`: installs barksim for another platform, and checks that failures from Linux replay there
- * with the same fingerprint, and that a process observes the same. Exits with 1 if not, and with 3 if a tool is missing.
+ * with the same fingerprint, and that a process observes the same. Exits with 1 if not, and with 3 without a tool.
  *
  * By default it tries Windows under Wine, with one failure for each kind of node. `-- --on arm64` and `-- --on user`
  * choose another platform, and `-- --all` adds twenty failures from the zoos and the gallery. `-- --tarballs FOLDER`

@@ -47,7 +47,7 @@ export const PLATFORMS = {
     setUp: [
       wine('winecfg -v win10'),
       // Rust addons import ProcessPrng, which Wine 8 lacks. Forward it to the older equivalent.
-      String.raw`printf 'LIBRARY bcryptprimitives.dll\nEXPORTS\nProcessPrng = advapi32.SystemFunction036\n' >../prng.def`,
+      "echo 'LIBRARY bcryptprimitives.dll EXPORTS ProcessPrng = advapi32.SystemFunction036' >../prng.def",
       'ld -m i386pep --shared -e 0 -o ../wine/drive_c/windows/system32/bcryptprimitives.dll ../prng.def',
       // Wine 8's VirtualAlloc2 crashes V8, which only uses the function if it can find it.
       `LC_ALL=C sed -i s/VirtualAlloc2/VirtualAllocX/g ${WINDOWS_NODE}`,

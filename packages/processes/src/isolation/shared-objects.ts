@@ -3,7 +3,6 @@ import { isBuiltin } from 'node:module';
 import { BARKSIM_DIRECTORY } from '../code-coverage/own-sources.ts';
 import { MODULES } from '../confinement/modules.ts';
 import { SharedObject } from './shared-object.ts';
-import { linuxModule } from '../bindings/linux-modules.ts';
 
 /** A deprecated module that isn't checked for patches, because loading it prints a warning. */
 const UNLISTED_MODULE = 'punycode';
@@ -51,10 +50,10 @@ export class SharedObjects {
   readonly all: readonly SharedObject[];
 
   /**
-   * `simulated` contains the objects that barksim provides to all processes, keyed by name. With `isThorough`, plain
-   * functions and large tables such as `os.constants` are tracked too.
+   * `simulated` contains the objects that barksim provides to all processes, keyed by name. `moduleOf` returns one of
+   * Node's modules. With `isThorough`, plain functions and large tables such as `os.constants` are tracked too.
    */
-  constructor(simulated: Readonly<Record<string, object>>, isThorough = false) {
+  constructor(simulated: Readonly<Record<string, object>>, moduleOf: (name: string) => object, isThorough = false) {
     this.#isThorough = isThorough;
     for (const word of ['globalThis', 'global']) this.#byWord.set(word, new Set([this.global]));
     this.#register('the prototype of globalThis', '', Object.getPrototypeOf(globalThis) as object);
@@ -66,8 +65,8 @@ export class SharedObjects {
     for (const [name, value] of Object.entries(UNNAMED)) this.#addPrototypes(name, Object.getPrototypeOf(value));
     for (const [name, members] of Object.entries(MODULES)) {
       if (members.passed === undefined || name === UNLISTED_MODULE || !isBuiltin(name)) continue;
-      if (isSharedModule(name)) this.#add(`node:${name}`, name.replace(/.*\//, ''), linuxModule(name));
-      else this.#addMembers(`node:${name}`, linuxModule(name) as object);
+      if (isSharedModule(name)) this.#add(`node:${name}`, name.replace(/.*\//, ''), moduleOf(name));
+      else this.#addMembers(`node:${name}`, moduleOf(name));
     }
     for (const [name, value] of Object.entries(simulated)) this.#add(name, name, value);
     this.all = [...this.#byObject.values()];

@@ -1,6 +1,7 @@
 /** Finds and reads a process's modules, which are either real files or files written to its simulated disk. */
 import fs from 'node:fs';
 import path from 'node:path/posix';
+import { unescape } from 'node:querystring';
 import { fileURLToPath } from 'node:url';
 import { toHostPackage } from '../addons/host-binaries.ts';
 import { builtinName } from '../confinement/modules.ts';
@@ -93,7 +94,7 @@ export class ModuleFiles {
 
   /** Resolves a specifier to a file. Throws a Node-style error if there is no such module. */
   resolve(specifier: string, importer: string, by: ResolvedBy): string {
-    const request = specifier.startsWith('file:') ? fileURLToPath(specifier, { windows: false }) : specifier;
+    const request = toRequest(specifier, by);
     const file = this.#find(toHostPackage(request.replace(DIRECTORY_END, '$&/')), importer, by);
     if (file !== undefined && by === 'import') this.#checkExactName(request, importer, file);
     if (file !== undefined) return file;
@@ -209,6 +210,12 @@ export class ModuleFiles {
   #isWritten(file: string): boolean {
     return findChange(this.#guest, file) === 'written';
   }
+}
+
+/** Converts a file URL to a path. A relative import is a URL too, so it can have percent escapes. */
+function toRequest(specifier: string, by: ResolvedBy): string {
+  if (specifier.startsWith('file:')) return fileURLToPath(specifier, { windows: false });
+  return by === 'import' && specifier.startsWith('.') ? unescape(specifier) : specifier;
 }
 
 /** Makes a relative request absolute. */

@@ -53,7 +53,7 @@ import { DEFINING_FUNCTIONS } from './defining-functions.ts';
 import { denyGlobals } from './denied-globals.ts';
 import { endDiagnosis, startDiagnosis } from './suspects.ts';
 import { internalModule } from '../bindings/internal-modules.ts';
-import { IS_LINUX_X64 } from '../bindings/linux-modules.ts';
+import { IS_LINUX_X64, linuxModule } from '../bindings/linux-modules.ts';
 import { toLinuxErrno } from '../errors/system-error.ts';
 
 const realQueueMicrotask = queueMicrotask;
@@ -260,7 +260,7 @@ export const processRealm: Realm = {
     allReplacements ??= collectReplacements();
     // This module draws random numbers when it loads, so the first process to use a glob would get different ones.
     internalModule('internal/deps/minimatch/index');
-    sharedObjects ??= new SharedObjects(listSimulatedObjects());
+    sharedObjects ??= new SharedObjects(listSimulatedObjects(), linuxModule);
     undoSteps.push(() => setTimeZone(originalTimeZone));
     setTimeZone(TIME_ZONE);
     undoSteps.push(hideBarksimFrames());

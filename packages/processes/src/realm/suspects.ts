@@ -3,6 +3,7 @@
  * `own-changes.ts` doesn't undo. Only `--verify` uses this, because it slows runs down.
  */
 import asyncHooks from 'node:async_hooks';
+import { linuxModule } from '../bindings/linux-modules.ts';
 import { findCurrentGuest } from '../guest/current-guest.ts';
 import { describeProperty } from '../isolation/own-changes.ts';
 import { SharedObjects } from '../isolation/shared-objects.ts';
@@ -39,7 +40,7 @@ let everything: SharedObjects | undefined;
 
 /** Starts watching for nondeterminism. `simulated` contains the objects that barksim provides to all processes. */
 export function startDiagnosis(simulated: Readonly<Record<string, object>>): void {
-  everything ??= new SharedObjects(simulated, true);
+  everything ??= new SharedObjects(simulated, linuxModule, true);
   for (const shared of everything.all) if (!shared.isUnchangedInDetail()) shared.takeSnapshot();
   for (const call of CALLS) watch(call);
 }

@@ -418,6 +418,16 @@ it('explains an unexported subpath without real paths', async () => {
   expect(await simulate(program)).toEqual([message, message]);
 });
 
+it('decodes percent escapes in an import, but not in require', async () => {
+  const main = `import('./a%20b.cjs').then((found) => console.log(found.default, require('./a%20b.cjs')));`;
+  const program = writeProject({
+    'main.cjs': main,
+    'a b.cjs': 'module.exports = 1;',
+    'a%20b.cjs': 'module.exports = 2;',
+  });
+  expect(await simulate(program)).toEqual(['1 2']);
+});
+
 it('takes the blame for a module that only Node.js can find', async () => {
   const { sync } = ResolverFactory.prototype;
   const spy = vi.spyOn(ResolverFactory.prototype, 'sync');
