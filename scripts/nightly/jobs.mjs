@@ -109,8 +109,6 @@ const ARM64 = need(
   `grep -x ID=debian /etc/os-release && ${INSTALL_TOOLS} -- --arm64`,
 );
 
-const ROOT = { name: 'root', line: 'test "$(id -u)" = 0' };
-
 const NEW_NAMESPACES = 'unshare --map-root-user --net --pid --kill-child --mount-proc';
 const NAMESPACES = {
   name: 'user namespaces and iproute2',
@@ -365,10 +363,7 @@ export function jobsOf(seed) {
         forEach(Object.entries(PLATFORMS), ([name, { needs }]) => ({
           name,
           line: `npm run -s compare-platforms -- --on ${name} --all`,
-          needs:
-            name === 'user'
-              ? [ROOT]
-              : needs.map((program) => need(program, `command -v ${program}`, `${INSTALL_TOOLS} -- --emulators`)),
+          needs: needs.map((program) => need(program, `command -v ${program}`, `${INSTALL_TOOLS} -- --emulators`)),
         })),
     },
     { name: 'arm64', steps: () => [{ name: 'an emulated machine', line: 'npm run -s test:arm64', needs: [ARM64] }] },

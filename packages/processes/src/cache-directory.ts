@@ -13,7 +13,17 @@ export function findCache(folder: (typeof FOLDERS)[number] | 'builds'): string {
   if (BARKSIM_CACHE) return path.resolve(BARKSIM_CACHE, folder);
   if (XDG_CACHE_HOME) return path.resolve(XDG_CACHE_HOME, 'barksim', folder);
   const home = findHome();
-  return path.resolve(home === undefined ? openTemporaryCache() : path.join(home, '.cache', 'barksim'), folder);
+  const isUsable = home !== undefined && (fs.existsSync(path.join(home, '.cache')) || isWritable(home));
+  return path.resolve(isUsable ? path.join(home, '.cache', 'barksim') : openTemporaryCache(), folder);
+}
+
+function isWritable(directory: string): boolean {
+  try {
+    fs.accessSync(directory, fs.constants.W_OK);
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 /** Returns the user's home directory. A container's user often has none. */
@@ -22,7 +32,7 @@ export function findHome(): string | undefined {
   return home !== undefined && fs.existsSync(home) ? home : undefined;
 }
 
-/** Returns the cache of a user without a home directory. Real servers and builds can't run without a cache. */
+/** Returns the cache of a user without a writable home. Real servers and builds can't run without a cache. */
 function openTemporaryCache(): string {
   // Windows doesn't have uids.
   const user = process.getuid?.() ?? 0;

@@ -51,7 +51,7 @@ it("keeps the newest file, the user's files, and a file that another process is 
   expect(existing(...others, unfinished, abandoned, NEW)).toEqual([...others, unfinished, NEW]);
 });
 
-describe('without a home directory', () => {
+describe.skipIf(process.platform === 'win32')('without a home directory', () => {
   beforeEach(() => {
     for (const name of ['BARKSIM_CACHE', 'XDG_CACHE_HOME']) vi.stubEnv(name, undefined);
     vi.stubEnv('TMPDIR', cache);

@@ -11,7 +11,7 @@ import { findLayout, findScenarioFiles, unknownName, UsageError } from '@barksim
 import type { FaultKind } from '@barksim/sim-core';
 import type { InferredOptionTypes } from 'yargs';
 import { asInteger, asMicros } from '../input/option-values.ts';
-import { quoted } from '../output/command-lines.ts';
+import { quoted } from '../output/shell-words.ts';
 import type { Terminal } from '../output/terminal.ts';
 import { findScenario, isSourceFile, type FoundScenario } from '../project/catalog.ts';
 import { ALL_FAULTS } from '../project/fault-kinds.ts';

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { describe, test, type RunnerTestCase, type SuiteAPI, type TestAPI } from 'vitest';
 import { findLayout } from '@barksim/project';
 import { trapModules, type Scenario } from '@barksim/sim-core';
-import { quoted, withVariable } from '../output/command-lines.ts';
+import { quoted, withVariable } from '../output/shell-words.ts';
 import { localCommand } from '../output/terminal.ts';
 import { checkSeeds } from '../test-runners/check-seeds.ts';
 import { checkArguments, type SimulationOptions } from '../test-runners/options.ts';

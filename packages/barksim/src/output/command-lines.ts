@@ -1,7 +1,7 @@
 /** Command lines that users can copy from the output into a shell. */
-import { printable } from '@barksim/debugger';
 import { isNamedSeed, type BrokenSeed, type SeedOptions } from '@barksim/fuzzer';
 import { formatDuration, NO_FAULTS, type Failure } from '@barksim/sim-core';
+import { quoted } from './shell-words.ts';
 import type { Terminal } from './terminal.ts';
 
 export function runLine(terminal: Terminal, scenario: string, seed: string, options: SeedOptions): string {
@@ -74,28 +74,4 @@ function fileLine(terminal: Terminal, command: string, file: string): string {
 
 function commandLine({ commandName }: Terminal, words: readonly string[]): string {
   return [commandName, ...words.map((word) => quoted(word))].join(' ');
-}
-
-export function quoted(word: string, platform = process.platform): string {
-  if (platform === 'win32') return quotedForWindows(printable(word));
-  // Shells only interpret escaped control characters inside $'...'.
-  if (printable(word) !== word) return `$'${printable(word.replaceAll(/['\\]/g, String.raw`\$&`))}'`;
-  return /^[A-Za-z0-9_./:=@%+,-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;
-}
-
-/** Quotes a word for both cmd.exe and PowerShell, which have only double quotes in common. */
-function quotedForWindows(word: string): string {
-  if (/^[A-Za-z0-9_./:=+-]+$/.test(word)) return word;
-  // PowerShell expands these inside double quotes. No spelling suits both shells, so use PowerShell's.
-  if (/[$`]/.test(word)) return `'${word.replaceAll("'", "''")}'`;
-  // A backslash would escape the quote that follows it.
-  return `"${word.replaceAll(/\\+(?="|$)/g, '$&$&').replaceAll('"', '""')}"`;
-}
-
-/** Returns a command that runs with an environment variable. Windows shells have no common syntax for that. */
-export function withVariable(command: string, name: string, value: string, platform = process.platform): string {
-  const assignment = `${name}=${quoted(value, platform)}`;
-  return platform === 'win32'
-    ? `set ${assignment} in your environment, and run ${command}`
-    : `${assignment} ${command}`;
 }

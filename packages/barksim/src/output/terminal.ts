@@ -6,6 +6,7 @@ import path from 'node:path';
 import { createPalette, printable, type Style } from '@barksim/debugger';
 import type { ConfiguredBy } from '@barksim/sim-core';
 import { maskPrivateValues } from '@barksim/wire';
+import { quoted } from './shell-words.ts';
 
 const DEFAULT_WIDTH = 100;
 const MIN_WIDTH = 60;
@@ -129,7 +130,7 @@ export function findCommandName(env: NodeJS.ProcessEnv, started = 'barksim'): st
   if (env['npm_lifecycle_event'] === 'barksim') return 'npm run -s barksim --';
   const launcher = findLauncher(env);
   if (launcher !== undefined && started.split(path.sep).includes('node_modules')) return `${launcher} barksim`;
-  if (path.basename(started) !== 'barksim') return `node ${path.relative(process.cwd(), started)}`;
+  if (path.basename(started) !== 'barksim') return `node ${quoted(path.relative(process.cwd(), started))}`;
   // A project's `node_modules/.bin` isn't on the shell's PATH.
   return path.basename(path.dirname(started)) === '.bin' ? 'npx barksim' : 'barksim';
 }

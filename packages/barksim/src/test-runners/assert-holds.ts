@@ -3,7 +3,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { findLayout, projectOfProcess } from '@barksim/project';
 import type { Scenario } from '@barksim/sim-core';
-import { quoted } from '../output/command-lines.ts';
+import { quoted } from '../output/shell-words.ts';
 import { findScenario, type Catalog } from '../project/catalog.ts';
 import { checkSeeds } from './check-seeds.ts';
 import { checkArguments, type SimulationOptions } from './options.ts';

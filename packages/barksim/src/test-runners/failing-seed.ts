@@ -4,7 +4,8 @@ import { describeFileError, writeFailureFile, writeShrunkFailure } from '@barksi
 import { ignoreTimeout } from '@barksim/project';
 import type { Failure, Scenario } from '@barksim/sim-core';
 import { maskPrivateValues } from '@barksim/wire';
-import { largerBudgetFor, quoted } from '../output/command-lines.ts';
+import { largerBudgetFor } from '../output/command-lines.ts';
+import { quoted } from '../output/shell-words.ts';
 import { describeCredentials } from '../output/out-directory.ts';
 import { localCommand } from '../output/terminal.ts';
 import { withCommit } from '../project/commit.ts';

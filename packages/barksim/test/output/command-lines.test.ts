@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { brokenSeedLine, quoted, replayLine, runLine, withVariable } from '../../src/output/command-lines.ts';
+import { brokenSeedLine, replayLine, runLine } from '../../src/output/command-lines.ts';
+import { quoted, withVariable } from '../../src/output/shell-words.ts';
 import { atCommit } from '../../src/output/commit-text.ts';
 import { findCommandName } from '../../src/output/terminal.ts';
 import { wordsOfPrograms, type Programs } from '../../src/project/programs.ts';

@@ -3,7 +3,6 @@
  * them. So on any other platform, we evaluate a second copy of each, and give it Linux's.
  */
 import type realFs from 'node:fs';
-import path from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { realModule } from '../confinement/modules.ts';
@@ -13,11 +12,10 @@ import { copyInternalModule, internalBinding, internalModule } from './internal-
 
 export const IS_LINUX_X64: boolean = process.platform === 'linux' && process.arch === 'x64';
 
-const COPIED = /^(?:constants|os|fs|fs\/promises|internal\/fs\/.*|internal\/streams\/fast-utf8-stream)$/;
+const COPIED = /^(?:constants|os|(?:fs|path|internal\/fs)(?:\/.*)?|internal\/streams\/fast-utf8-stream)$/;
 
 /** The dependencies that tell a copy which platform it's on. */
 const DEPENDENCIES: Readonly<Record<string, () => object>> = {
-  path: () => path.posix,
   'internal/util': () => ({ __proto__: internalModule('internal/util'), isWindows: false, isMacOS: false }),
   'internal/url': () => {
     const url = internalModule('internal/url');
@@ -46,5 +44,5 @@ export function linuxModule(id: string): any {
   return copy ?? (id.startsWith('internal/') ? internalModule(id) : realModule(id));
 }
 
-/** Use this `fs` for a process's files. The real one may have other flags and separators than the simulated binding. */
+/** Use this `fs` to change or list a process's files. The real one may have other flags and separators. */
 export const fs: typeof realFs = linuxModule('fs');

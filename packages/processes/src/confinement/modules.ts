@@ -202,12 +202,14 @@ export const MODULES: Readonly<Record<string, Classification>> = {
   util: {
     passed: `
       MIMEParams MIMEType TextDecoder TextEncoder _errnoException _exceptionWithHostPort _extend aborted callbackify
-      convertProcessSignalToExitCode debug debuglog deprecate diff format formatWithOptions getCallSite
+      debug debuglog deprecate diff format formatWithOptions getCallSite
       inherits inspect isArray isBoolean isBuffer isDate
       isDeepStrictEqual isError isFunction isNull isNullOrUndefined isNumber isObject isPartialDeepStrictEqual
       isPrimitive isRegExp isString isSymbol isUndefined markPromiseAsHandled parseEnv promisify
       stripVTControlCharacters toUSVString transferableAbortController transferableAbortSignal types`,
-    simulated: 'getCallSites getSystemErrorMap getSystemErrorMessage getSystemErrorName parseArgs styleText',
+    simulated: `
+      convertProcessSignalToExitCode getCallSites getSystemErrorMap getSystemErrorMessage getSystemErrorName parseArgs
+      styleText`,
     refused: 'debounce log setTraceSigInt throttle',
   },
   'util/types': {

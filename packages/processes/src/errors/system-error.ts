@@ -24,7 +24,7 @@ export function toLinuxErrno(errno: number): number {
 
 const LINUX_ERRORS = new Map([...SYSTEM_ERRORS].map(([errno, entry]) => [toLinuxErrno(errno), entry]));
 
-/** Replacements for functions in `node:util`. Node's own deal with invalid and unknown numbers. */
+/** Replacements for functions in `node:util`. Invalid and unknown numbers fall through to Node's versions. */
 export const ERROR_LOOKUPS = {
   getSystemErrorMap: () => new Map([...LINUX_ERRORS].map(([errno, entry]) => [errno, [...entry]])),
   getSystemErrorName: (errno: number) => LINUX_ERRORS.get(errno)?.[0] ?? getSystemErrorName(errno),

@@ -113,9 +113,12 @@ export class Project {
 
   /** Whether Linux would find an existing real file under this path. Other systems ignore case, or allow a `\\`. */
   isSpelledRight(file: string): boolean {
-    if (!this.#mounts.all.some(([, inside]) => file !== inside && isInside(file, inside))) return true;
+    const { all, spelledRight } = this.#mounts;
+    if (spelledRight.has(file) || !all.some(([, inside]) => file !== inside && isInside(file, inside))) return true;
     const { dir, base } = path.posix.parse(file);
-    return hasEntry(path.dirname(this.toHost(file)), base) && this.isSpelledRight(dir);
+    const isRight = hasEntry(path.dirname(this.toHost(file)), base) && this.isSpelledRight(dir);
+    if (isRight) spelledRight.add(file);
+    return isRight;
   }
 
   /** Returns part of a real file. The caller must not modify the result. */

@@ -31,7 +31,7 @@ export function redirectEvaluatedImports(code: string): string {
 export function createFunctionConstructor(importDynamically: (specifier: string) => unknown): unknown {
   // Not an arrow function, because modules call it with `new`.
   return function createFunction(...texts: unknown[]): unknown {
-    // Rewrite first. V8 would cache the original as this module's code, whose `import()` loads real modules.
+    // Rewrite before compiling. V8 caches the text, so a program that compiled it later would get the real `import()`.
     const rewritten = texts.map((text) => String(text).replace(IMPORT_CALL, DYNAMIC_IMPORT));
     // oxlint-disable-next-line typescript/no-implied-eval -- the program itself called `Function`
     const created = new Function(...rewritten);

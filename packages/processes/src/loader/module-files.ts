@@ -215,7 +215,7 @@ export class ModuleFiles {
 /** Converts a file URL to a path. A relative import is a URL too, so it can have percent escapes. */
 function toRequest(specifier: string, by: ResolvedBy): string {
   if (specifier.startsWith('file:')) return fileURLToPath(specifier, { windows: false });
-  return by === 'import' && specifier.startsWith('.') ? unescape(specifier) : specifier;
+  return by === 'import' && /^\.(?!.*%2f)/i.test(specifier) ? unescape(specifier) : specifier;
 }
 
 /** Makes a relative request absolute. */

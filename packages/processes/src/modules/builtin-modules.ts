@@ -3,7 +3,6 @@ import dgram from 'node:dgram';
 import https from 'node:https';
 import { isBuiltin } from 'node:module';
 import type net from 'node:net';
-import path from 'node:path';
 import stream from 'node:stream';
 import tty from 'node:tty';
 import url from 'node:url';
@@ -37,6 +36,7 @@ import type { Guest } from '../guest/guest.ts';
 import { INSIDE, type Inside } from '../inside.ts';
 import { isSharedModule } from '../isolation/shared-objects.ts';
 import { memoize } from '../memoize.ts';
+import { OS_CONSTANTS } from '../node-internals/linux-constants.ts';
 import { createNodeSqlite } from '../sqlite/node-sqlite.ts';
 import { createWorkerThreads } from '../threads/worker-threads.ts';
 import { createAsyncHooks } from './async-hooks.ts';
@@ -145,7 +145,7 @@ export class BuiltinModules {
     if (MODULES[name]!.passed === undefined) return denyMembers(name, simulated ?? {});
     if (simulated !== undefined) return denyMembers(name, imitateMembers(simulated, realModule(name)));
     if (!isSharedModule(name)) return denyMembers(name, copyModule(realModule(name) as object));
-    return passModule(name, name === 'path' ? path.posix : linuxModule(name));
+    return passModule(name, linuxModule(name));
   }
 }
 
@@ -175,12 +175,18 @@ function createUtil(guest: Guest): object {
   const { process } = guest;
   return copyModule(util, {
     ...ERROR_LOOKUPS,
+    convertProcessSignalToExitCode: toExitCode,
     getCallSites,
     parseArgs: (config?: util.ParseArgsConfig) =>
       util.parseArgs({ ...config, args: config?.args ?? process.argv.slice(2) }),
     styleText: (format: unknown, text: string, options?: { validateStream?: boolean }) =>
       options?.validateStream === false ? Reflect.apply(util.styleText, util, [format, text, options]) : text,
   });
+}
+
+function toExitCode(signal: NodeJS.Signals): number {
+  const number = OS_CONSTANTS.signals[signal];
+  return number === undefined ? util.convertProcessSignalToExitCode(signal) : 128 + number;
 }
 
 /** Creates `node:tty`. A simulated process is never attached to a terminal. */

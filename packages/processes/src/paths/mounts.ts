@@ -11,6 +11,8 @@ export type Mount = readonly [real: string, inside: string];
 export class Mounts {
   readonly all: readonly Mount[];
   readonly overlay: BuildOverlay | undefined;
+  /** The simulated paths that are known to match their real files' names exactly. */
+  readonly spelledRight = new Set<string>();
   readonly #insideByHost = new Map<string, string>();
   readonly #hostByInside = new Map<string, string>();
 

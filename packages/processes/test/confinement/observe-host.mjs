@@ -84,6 +84,8 @@ const OBSERVATIONS = {
   networkError: () => once(net.connect(9, 'localhost'), 'connect'),
   nameError: () => once(net.connect(9, 'missing'), 'connect'),
   globs: () => [fs.globSync('**/*.cjs'), fs.globSync('LIB/*'), fs.globSync('lib/*.CJS')],
+  matches: () => [path.matchesGlob('A.JS', '*.js'), path.win32 === require('node:path/win32')],
+  exitCode: () => util.convertProcessSignalToExitCode('SIGUSR2'),
   parents: () => fs.readdirSync('.', { recursive: true, withFileTypes: true }).map(({ parentPath }) => parentPath),
   backslash: () => fs.readFileSync(String.raw`lib\common.cjs`),
   flags() {
@@ -95,11 +97,14 @@ const OBSERVATIONS = {
   gzip: async () => [zlib.gzipSync('text'), await util.promisify(zlib.gzip)('text')],
 };
 
+const MUST_THROW = /^(?:missing|invalid|asyncModule|backslash)|(?:InOtherCase|Error)$/;
 const seen = {};
 for (const [name, observe] of Object.entries(OBSERVATIONS)) {
   try {
     seen[name] = await observe();
   } catch (error) {
+    // Otherwise, two hosts would agree by failing in the same way.
+    if (!MUST_THROW.test(name)) throw error;
     seen[name] = { ...error, stack: error.stack };
   }
 }

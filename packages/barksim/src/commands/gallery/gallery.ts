@@ -7,7 +7,8 @@ import { callFromEventLoop, counted } from '@barksim/sim-core';
 import { defineCommand, refuseOptions } from '../../cli/command.ts';
 import { JSON_OPTION } from '../../cli/shared-options.ts';
 import { EXIT, type ExitStatus } from '../../exit-status.ts';
-import { quoted, runLine } from '../../output/command-lines.ts';
+import { runLine } from '../../output/command-lines.ts';
+import { quoted } from '../../output/shell-words.ts';
 import { alignedRows } from '../../output/tables.ts';
 import { print, printJson, type Terminal } from '../../output/terminal.ts';
 import {

@@ -9,7 +9,7 @@ import { loadScenarioFile, unknownName, UsageError } from '@barksim/project';
 import { defineCommand, refuseOptions } from '../../cli/command.ts';
 import { EXIT, type ExitStatus } from '../../exit-status.ts';
 import { asSeed } from '../../input/option-values.ts';
-import { quoted } from '../../output/command-lines.ts';
+import { quoted } from '../../output/shell-words.ts';
 import { accessOrRefuse } from '../../output/out-directory.ts';
 import { alignedRows } from '../../output/tables.ts';
 import { print, type Terminal } from '../../output/terminal.ts';

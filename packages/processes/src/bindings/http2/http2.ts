@@ -11,6 +11,7 @@ import { DuplexHandle } from '../handles/duplex-handle.ts';
 import { StreamHandle } from '../handles/stream-handle.ts';
 import { replaceConnectionTracking, SimulatedResponse, watchParser } from '../http.ts';
 import { copyInternalModule, internalBinding, internalModule } from '../internal-modules.ts';
+import { linuxModule } from '../linux-modules.ts';
 import { FilePipe, FileSource } from './file-pipe.ts';
 import type { Http2StreamHandle } from './http2-stream-handle.ts';
 import { SessionHandle, type SessionOptions } from './session-handle.ts';
@@ -33,6 +34,7 @@ export function createHttp2(guest: Guest): object {
     modules: {
       ...Object.fromEntries(['fs', 'net', 'timers', 'tls'].map((name) => [name, guest.getBuiltin(name)])),
       ...modulesForHttp1(guest),
+      'internal/fs/promises': linuxModule('internal/fs/promises'),
       'internal/http': { utcDate: () => new Date().toUTCString() },
       'internal/http2/util': {
         ...internalModule('internal/http2/util'),

@@ -1,6 +1,6 @@
 /** A process's user and group. Processes don't run as root, so they can't change either one. */
 import { codedError, invalidType } from '../../errors/argument-errors.ts';
-import { errnoOf } from '../../errors/system-error.ts';
+import { OS_CONSTANTS } from '../../node-internals/linux-constants.ts';
 
 /** Used as both the user id and the group id. */
 export const USER_ID = 1_000;
@@ -14,7 +14,7 @@ function createSetter(syscall: string, kind: 'User' | 'Group'): (id: unknown) =>
       throw codedError('ERR_UNKNOWN_CREDENTIAL', `${kind} identifier does not exist: ${id}`);
     if ((IDS[id] ?? id) === USER_ID) return;
     throw Object.assign(new Error('EPERM, Operation not permitted'), {
-      errno: -errnoOf('EPERM'),
+      errno: OS_CONSTANTS.errno['EPERM'],
       code: 'EPERM',
       syscall,
     });

@@ -8,6 +8,7 @@ import { format, parseEnv } from 'node:util';
 import { checkType, invalidValue } from '../../errors/argument-errors.ts';
 import { fileError } from '../../errors/system-error.ts';
 import { INSIDE } from '../../inside.ts';
+import { textOf } from '../../paths/paths.ts';
 import { callDevice, DEVICE } from '../device.ts';
 import type { Guest } from '../guest.ts';
 import { createInside } from '../inside-module.ts';
@@ -82,7 +83,9 @@ export function createProcess(guest: Guest): GuestProcess {
       guest.workingDirectory = path.resolve(directory);
     },
     loadEnvFile(name: fs.PathLike = '.env') {
-      for (const [key, value] of Object.entries(parseEnv(fs.readFileSync(name, 'utf8'))))
+      for (const [key, value] of Object.entries(
+        parseEnv(fs.readFileSync(name instanceof URL ? textOf(name) : name, 'utf8')),
+      ))
         guest.process.env[key] ??= value;
     },
     umask(mask?: unknown) {
