@@ -98,7 +98,7 @@ const PASSING_CAMPAIGN = /^npx barksim fuzz (?:orders|etcd|settings|my-raft|seat
 
 /** Cuts a passing campaign down to a quarter of its seeds and trials, except in the nightly run. */
 function withinBudget(line: string): string {
-  return PASSING_CAMPAIGN.test(line) && !IS_NIGHTLY ? `${line} --shard 1/4` : line;
+  return PASSING_CAMPAIGN.test(line) && !IS_NIGHTLY ? `${line} --shard 1/4 --out shards/1` : line;
 }
 
 /** Limits the seeds for a page's tests. They need nine to cover every fault, and must include the last failing seed. */

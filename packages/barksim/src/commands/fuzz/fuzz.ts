@@ -110,7 +110,7 @@ export const fuzzCommand = defineCommand({
     ['$0 fuzz n1,n2,n3=src/server.ts --env PEERS=n1,n2,n3 --faults crash', 'Run a program on three hosts'],
     ['$0 fuzz barkfs/swarm --verify --seeds 200', 'Check that the runs are deterministic'],
     ['$0 fuzz barkfs/swarm --time 30s --reporter junit=results.xml', 'Run in a CI job'],
-    ['$0 fuzz raft/swarm --time 10m --shard 2/4', 'Run in the second of four CI jobs'],
+    ['$0 fuzz raft/swarm --time 10m --shard 2/4 --out shards/2', 'Run in the second of four CI jobs'],
   ],
   async execute(context, args) {
     const wanted = readPlan(await openScenario(context, args.scenario, args), args, context);
@@ -129,6 +129,8 @@ interface FuzzPlan extends OpenScenario {
   readonly args: FuzzArguments;
   /** The whole campaign's seeds, across all shards. */
   readonly seeds: SeedSequence;
+  /** Whether other shards run some of the seeds. `--shard 1/1` only makes a campaign resumable. */
+  readonly isPartial: boolean;
   readonly options: SeedOptions;
   /** Number of worker threads. Reduced during the campaign if the default doesn't fit in memory. */
   workers: number;
@@ -156,6 +158,9 @@ function readPlan(
     throw new UsageError(
       `--shard ${shard.number}/${shard.count} has no seeds: expected at most ${count} shards for ${count} seeds`,
     );
+  // The default directory has committed failure files, which `merge` would take for this campaign's.
+  if (shard !== undefined && args.out === undefined)
+    throw new UsageError(`--shard needs a directory for its results: add --out shards/${shard.number}`);
   // Don't start workers that would have no seed or trial to run.
   const maxWorkers = opened.scenario.extension?.namedSeeds ? Infinity : Math.ceil(count / (shard?.count ?? 1));
   const isInline = prefersThisThread && args.workers === undefined;
@@ -163,6 +168,7 @@ function readPlan(
     ...opened,
     args,
     seeds,
+    isPartial: shard !== undefined && shard.count > 1,
     options: seedOptions(opened.scenario, { ...args, strict: args.verify === true || args.strict }),
     isInline,
     workers: isInline ? 1 : Math.min(args.workers ?? os.availableParallelism(), maxWorkers),
@@ -184,8 +190,7 @@ async function fuzz(context: CommandContext, plan: FuzzPlan): Promise<ExitStatus
   let result: CampaignResult;
   try {
     // Shards skip the saved failures, because every shard would report the same ones.
-    if (args.shard === undefined && args.bug === undefined)
-      saved = await checkSavedFailures(context, plan, args['seed-time']);
+    if (!plan.isPartial && args.bug === undefined) saved = await checkSavedFailures(context, plan, args['seed-time']);
     result = await runPlan(plan, files, early, store);
     if (result.broken?.isUsageError === true) throw usageErrorOf(plan, result.broken);
   } catch (error) {
@@ -257,7 +262,7 @@ function runPlan(
 ): Promise<CampaignResult> {
   const { terminal, scenario, workers, catalogUrl, args, signal } = plan;
   const { shard, time: timeBudgetMillis } = args;
-  const seeds = shard === undefined ? plan.seeds : seedsOfShard(plan.seeds, shard);
+  const seeds = plan.isPartial ? seedsOfShard(plan.seeds, shard!) : plan.seeds;
   const progress = createProgress(terminal, {
     seeds: seeds.count,
     timeBudgetMillis,
@@ -289,7 +294,7 @@ function runPlan(
       {
         scenario,
         seeds,
-        isShard: shard !== undefined,
+        isShard: plan.isPartial,
         run: plan.options,
         returnsBroken: true,
         bail: args.bail === true,

@@ -8,7 +8,7 @@ beforeEach(writeTinyProject);
 
 it.each([
   ['--seeds 5..9 --bail', { seedsRun: 1, endedBy: 'bail', failures: [{ seed: '5' }] }],
-  ['--seeds 2 --shard 2/2', { seedsRun: 1, endedBy: 'seeds', failures: [{ seed: '1' }] }],
+  ['--seeds 2 --shard 2/2 --out a', { seedsRun: 1, endedBy: 'seeds', failures: [{ seed: '1' }] }],
   ['--time 1us', { seedsRun: 1, endedBy: 'time' }],
 ])('%s gives %j', async (options, result) => {
   expect(parsed(await barksim(['fuzz', ...FAILING, '--no-shrink', '--json', ...options.split(' ')]))).toMatchObject(
