@@ -67,6 +67,26 @@ it('a campaign that resumes after every batch runs each named seed once', async 
   expect(earlier.result).toMatchObject({ fingerprint, tested });
 });
 
+it.each([
+  [{}, 3],
+  [{ timeBudgetMillis: 60_000 }, 2],
+])("a campaign with %j resumes at a named seed that couldn't run", async (budget, count) => {
+  const { namedSeeds } = scenario.extension!;
+  const search: NonNullable<typeof namedSeeds>['search'] = (...args) => {
+    if (args[1] === 'again-1') throw new Error('no luck');
+    return namedSeeds!.search(...args);
+  };
+  const broken = { ...scenario, extension: { ...scenario.extension!, namedSeeds: { ...namedSeeds!, search } } };
+  let earlier: Checkpoint | undefined;
+  const save = (checkpoint: Checkpoint) => (earlier = checkpoint);
+  const options = { seeds: firstSeeds(1), returnsBroken: true, ...budget };
+  await runCampaign({ ...options, scenario: broken }, undefined, { earlier, save });
+  expect(earlier!.namedSeeds).toEqual(['again-0']);
+  const late = { ...earlier!, result: { ...earlier!.result, wallMillis: 60_000 } };
+  await runCampaign({ ...options, scenario }, undefined, { earlier: late, save });
+  expect(earlier!.namedSeeds).toEqual(['again-0', 'again-1', 'again-2'].slice(0, count));
+});
+
 it('a named seed is verified like any other', () => {
   const task = { seeds: ['again-0', 'again-1'], options: { strict: true }, bail: false, throughImmer: ['again-1'] };
   expect(runBatch(scenario, task)).toMatchObject({ verified: [['again-1', expect.any(String)]], nondeterministic: [] });

@@ -40,7 +40,7 @@ export async function runCampaign(
 ): Promise<CampaignResult> {
   checkSeeds(options.seeds);
   const earlier = store?.earlier?.result;
-  const hasEnded = earlier !== undefined && earlier.endedBy !== 'interrupted' && earlier.endedBy !== 'time';
+  const hasEnded = earlier !== undefined && !['interrupted', 'time', 'broken'].includes(earlier.endedBy);
   const result = hasEnded ? earlier : await new Campaign(options, describeTrace, store).run();
   if (options.returnsBroken !== true) rejectBrokenSeed(options.scenario, result.broken);
   return options.isShard === true ? result : withCampaignGaps(options.scenario, result);
@@ -75,6 +75,8 @@ class Campaign {
   #current = { stage: 'numbered' as CampaignProgress['stage'], namedRun: 0, namedCount: 0, startMillis: 0 };
   #nextNamed = 0;
   #nextSeed = 0;
+  /** The seeds at these positions run even if the time is up: the first ones, or the one that couldn't run earlier. */
+  #required = { seed: 0, named: 0 };
   #nextBatch = 0;
   #nextToAdd = 0;
   #endedBy: CampaignEnd | undefined = undefined;
@@ -94,12 +96,13 @@ class Campaign {
   }
 
   #resume({ result, namedSeeds, verified }: Checkpoint): void {
-    this.#totals.add(result);
+    this.#totals.add({ ...result, broken: undefined });
     this.#findings.resume(result);
     for (const seed of namedSeeds) this.#namedSeeds.add(seed);
     for (const [seed, fingerprint] of Object.entries(verified)) this.#verified.set(seed, fingerprint);
     this.#nextSeed = result.seedsRun;
     this.#nextNamed = namedSeeds.length;
+    if (result.broken !== undefined) this.#required = { seed: this.#nextSeed, named: this.#nextNamed };
     // An attempt can be interrupted after `bail` has ended its seeds, for example while `verify` compares them.
     if (bails(this.#options.bail, { ...result, failing: result.failures })) this.#endedBy = 'bail';
   }
@@ -167,8 +170,8 @@ class Campaign {
     if (batch?.broken !== undefined) return this.#add(batch);
     const chosen = namedSeeds?.map((seed): NamedGroup => ({ seeds: [seed], turn: 'before' }));
     for (const group of groupsOfShard(chosen ?? batch?.namedGroups ?? [], seeds)) {
-      if (group.seeds.some((seed) => this.#namedSeeds.has(seed))) continue;
-      this.#namedGroups[timeBudgetMillis < Infinity ? 'before' : group.turn].push(group.seeds);
+      const pending = group.seeds.filter((seed) => !this.#namedSeeds.has(seed));
+      if (pending.length > 0) this.#namedGroups[timeBudgetMillis < Infinity ? 'before' : group.turn].push(pending);
     }
     const { before, after, deferred } = this.#namedGroups;
     this.#laterCount = after.flat().length;
@@ -219,13 +222,13 @@ class Campaign {
   async #runNextBatch(): Promise<boolean> {
     const isLate = this.#wallMillis() >= (this.#options.timeBudgetMillis ?? Infinity);
     if (this.#options.signal?.aborted === true) this.#endedBy ??= 'interrupted';
-    else if (this.#nextSeed > 0 && isLate) this.#endedBy ??= 'time';
+    else if (this.#nextSeed > this.#required.seed && isLate) this.#endedBy ??= 'time';
     const left = (this.#options.seeds.count ?? Infinity) - this.#nextSeed;
     const groups = this.#namedGroups[left > 0 ? 'before' : 'after'];
     if (this.#endedBy !== undefined || left + groups.length === 0) return false;
     // If a finished batch meets the `bail` condition, the campaign ends as soon as the earlier batches finish.
     if ([...this.#waiting.values()].some((batch) => bails(this.#options.bail, batch))) return false;
-    const named = this.#nextNamed > 0 && isLate ? undefined : groups.shift();
+    const named = this.#nextNamed > this.#required.named && isLate ? undefined : groups.shift();
     const seeds = named ?? seedsAt(this.#options.seeds, this.#nextSeed, Math.min(this.#batchSize.current, left));
     const position = this.#nextBatch++;
     const throughImmer = this.#verifier?.choose(seeds, named ? this.#nextNamed : this.#nextSeed);
@@ -294,8 +297,9 @@ class Campaign {
   #addNext(): void {
     const batch = this.#waiting.get(this.#nextToAdd);
     this.#waiting.delete(this.#nextToAdd++);
-    if (batch === undefined) return;
-    for (const seed of batch.named ?? []) this.#namedSeeds.add(seed);
+    if (batch === undefined || this.#endedBy === 'broken') return;
+    const finished = batch.broken === undefined ? batch.named : batch.named?.slice(0, batch.namedRun);
+    for (const seed of finished ?? []) this.#namedSeeds.add(seed);
     this.#add(batch);
     this.#saveIfDue();
   }

@@ -227,11 +227,12 @@ class Batch {
       if (seed === NO_FAULTS) this.#examineFirstRun(each, runs);
       else this.#watchFields(each, report);
     }
+    // This can throw, so it comes before the seed is counted. A resumed campaign skips the counted seeds.
+    this.#findings.failing.push(...violationsOf(this.#scenario, judged, options));
     if (isMismatch) this.#findings.nondeterministic.push(seed);
     if (throughImmer !== undefined) this.#finished.set(seed, { ...each, fingerprint: report.fingerprint });
     if (found !== undefined) this.#findings.namedRun += 1;
     this.#sum.addRun(report, found !== undefined);
-    this.#findings.failing.push(...violationsOf(this.#scenario, judged, options));
     if (judged.violations.length > 0) return;
     const reasons = [...report.inconclusive];
     try {
