@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { performance } from 'node:perf_hooks';
-import { toPlainJson } from '@barksim/sim-core';
+import { runSeed, toPlainJson } from '@barksim/sim-core';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { SLOW } from '../../../testing/test-kit.ts';
 import { keyOfFailure, verdictOf, type Checkpoint } from '../src/campaign/campaign-result.ts';
@@ -12,6 +12,7 @@ import { runCampaign } from '../src/campaign/run-campaign.ts';
 import { findFurthestAttempt, identifyCampaign, newShardFile, writeShardFile } from '../src/campaign/shard-file.ts';
 import { writeFailureFile } from '../src/failure/failure-file.ts';
 import type { SeedOptions } from '../src/seed-options.ts';
+import { runBatch } from '../src/seeds/run-batch.ts';
 import { firstSeeds, seedsAt, seedsOfShard, type SeedSequence } from '../src/seeds/seed-sequence.ts';
 import { Verifier } from '../src/verify/verifier.ts';
 import { tokenRing } from './support/token-ring.mjs';
@@ -20,6 +21,7 @@ const PLANTED: SeedOptions = { bug: 'D1' };
 const SMALLER: typeof tokenRing = { ...tokenRing, draw: () => ({ settings: { size: 3 }, faults: [] }) };
 
 let directory: string;
+const warn = vi.fn<(problem: string) => void>();
 
 beforeEach(() => {
   directory = fs.mkdtempSync(path.join(os.tmpdir(), 'shards '));
@@ -50,11 +52,12 @@ async function runShard({ number, count, ...rest }: Part): Promise<string> {
   const shard = { number, count };
   const campaign = identifyCampaign(scenario, seeds, options);
   const identity = { shard, campaign, commit: null, code: code.repeat(16), settings: {} };
-  const earlier = findFurthestAttempt(out, identity);
+  const earlier = findFurthestAttempt(out, identity, warn);
   const files = new Map(earlier?.files);
   const file = newShardFile(out, identity);
-  const save = (checkpoint: Checkpoint): void =>
-    writeShardFile(file, { ...identity, ...checkpoint, startedAt: '2027-01-01T00:00:00.000Z', workers: 1, files });
+  const timeBudgetMillis = rest.more?.timeBudgetMillis ?? 0;
+  const attempt = { ...identity, startedAt: '2027-01-01T00:00:00.000Z', workers: 1, timeBudgetMillis, files };
+  const save = (checkpoint: Checkpoint): void => writeShardFile(file, { ...attempt, ...checkpoint });
   const stop = new AbortController();
   await runCampaign(
     {
@@ -71,6 +74,15 @@ async function runShard({ number, count, ...rest }: Part): Promise<string> {
     { earlier, save },
   );
   return file;
+}
+
+/** Returns campaign options with which one seed can't run. */
+function breakingAt(broken: string): Partial<CampaignOptions> {
+  const run: typeof runSeed = (scenario, seed, options) => {
+    if (seed === broken) throw new Error('no luck');
+    return runSeed(scenario, seed, options);
+  };
+  return { returnsBroken: true, runner: { concurrency: 1, run: async (task) => runBatch(tokenRing, task, run) } };
 }
 
 const merge = (...folders: string[]): ReturnType<typeof mergeShards> =>
@@ -165,6 +177,58 @@ describe('a shard', () => {
     await expect(runShard({ number: 1, count: 1, scenario: SMALLER })).rejects.toThrow('now gives a different run');
   });
 
+  it('flushes its file, and skips a torn one when it resumes', async () => {
+    const write = vi.spyOn(fs, 'writeFileSync');
+    const file = await runShard({ number: 1, count: 1, options: {}, stopsAfter: 1 });
+    expect(write.mock.lastCall![2]).toMatchObject({ flush: true });
+    fs.truncateSync(file);
+    await runShard({ number: 1, count: 1, options: {} });
+    expect(warn).toHaveBeenLastCalledWith(`${file} is not a shard result: it is empty`);
+    expect(merge('.').result.seedsRun).toBe(20);
+  });
+
+  it("retries a seed that couldn't run, and then counts as undisturbed", async () => {
+    await runShard({ number: 1, count: 1, into: 'whole' });
+    await runShard({ number: 1, count: 1, into: 'cut', more: breakingAt('3') });
+    expect(verdictOf(totalsOf('cut'))).toBe('broken');
+    await runShard({ number: 1, count: 1, into: 'cut', stopsAfter: 4 });
+    expect(totalsOf('cut')).toMatchObject({ broken: undefined, missing: [expect.stringContaining('unfinished')] });
+    await runShard({ number: 1, count: 1, into: 'cut' });
+    expect(totalsOf('cut')).toEqual(totalsOf('whole'));
+  });
+
+  it("retries a seed that couldn't run, even if its time is up", async () => {
+    await runShard({ number: 1, count: 1, more: breakingAt('3') });
+    const file = await runShard({ number: 1, count: 1, more: { ...breakingAt('3'), timeBudgetMillis: 0 } });
+    expect(JSON.parse(fs.readFileSync(file, 'utf8')).result.broken).toMatchObject({ seed: '3' });
+  });
+
+  it('counts once if two copies run in one directory at the same time', async () => {
+    await runShard({ number: 1, count: 1, into: 'one' });
+    await Promise.all([Infinity, 2, Infinity].map((stopsAfter) => runShard({ number: 1, count: 1, stopsAfter })));
+    expect(totalsOf('.')).toEqual(totalsOf('one'));
+    expect(merge('.').files.size).toBe(merge('one').files.size);
+  });
+
+  it('is unfinished if it was killed after getting more time, but not if only a twin was', async () => {
+    let now = 0;
+    vi.spyOn(performance, 'now').mockImplementation(() => now);
+    const run = (into: string, timeBudgetMillis: number, stopsAtMillis = Infinity) => {
+      const stop = new AbortController();
+      const onProgress = () => (now += 1_000) >= stopsAtMillis && stop.abort();
+      const more = { timeBudgetMillis, onProgress, signal: stop.signal };
+      now = 0;
+      return runShard({ number: 1, count: 1, into, seeds: firstSeeds(undefined), options: {}, more });
+    };
+    await run('a', 1_000);
+    await run('twin', 1_000, 1_000);
+    expect(totalsOf('a', 'twin')).toEqual(totalsOf('a'));
+    await run('a', 9_000, 1_000);
+    expect(totalsOf('a').missing).toEqual([expect.stringContaining('unfinished')]);
+    await run('a', 3_000);
+    expect(totalsOf('a').missing).toBeUndefined();
+  });
+
   it('counts once, even if two copies have run', async () => {
     await runShard({ number: 1, count: 1, into: 'one' });
     await runShard({ number: 1, count: 1, into: 'two', stopsAfter: 2 });
@@ -203,7 +267,10 @@ describe('a merge does not pass if', () => {
   it('shards are missing or unfinished', async () => {
     await runShard({ number: 2, count: 3, options: {}, stopsAfter: 1 });
     const { result } = merge('.');
-    expect(result.missing).toEqual(['missing shards 1/3, 3/3', 'shard 2/3 is unfinished after 1 seed']);
+    expect(result.missing).toEqual([
+      "missing shards 1/3, 3/3; pass every shard's --out directory",
+      'shard 2/3 is unfinished after 1 seed; run the same command again to resume it',
+    ]);
     expect(verdictOf(result)).toBe('incomplete');
   });
 
@@ -215,7 +282,7 @@ describe('a merge does not pass if', () => {
     expect(merge('.', 'absent').result.missing).toEqual([
       expect.stringMatching(/^cannot read .*absent: no such file or directory; expected the --out directory/),
       expect.stringContaining('is invalid: result.coverage.elections is -1; expected an integer >= 0'),
-      'missing shards 2/2',
+      expect.stringContaining('missing shards 2/2'),
     ]);
   });
 
@@ -225,19 +292,27 @@ describe('a merge does not pass if', () => {
     expect(merge('.').result).toMatchObject({ seedsRun: 20, missing: [expect.stringContaining('their code differs')] });
   });
 
-  it('only one copy of a shard has a seed that could not run', async () => {
-    const file = await runShard({ number: 1, count: 1, options: {} });
-    const content = JSON.parse(fs.readFileSync(file, 'utf8'));
-    const result = { ...content.result, seedsRun: 3, endedBy: 'broken', broken: { seed: '3', message: 'no luck' } };
-    fs.writeFileSync(path.join(directory, 'copy.shard'), JSON.stringify({ ...content, result }));
-    expect(verdictOf(merge('.').result)).toBe('broken');
+  it("a file can't be opened", async () => {
+    await runShard({ number: 1, count: 1, options: {} });
+    fs.writeFileSync(path.join(directory, 'private.json'), '');
+    vi.spyOn(fs, 'openSync').mockImplementation(() => {
+      throw Object.assign(new Error('EACCES: permission denied'), { code: 'EACCES' });
+    });
+    expect(merge('.').result.missing).toEqual([expect.stringMatching(/^cannot read .*private\.json: /)]);
+  });
+
+  it('one copy of a shard has a seed that could not run, and the other ended before that seed', async () => {
+    await runShard({ number: 1, count: 1, options: {}, into: 'one', more: { timeBudgetMillis: 0 } });
+    await runShard({ number: 1, count: 1, options: {}, into: 'two', more: breakingAt('3') });
+    expect(verdictOf(merge('one', 'two').result)).toBe('broken');
   });
 
   it('there is a failure file that no shard lists', async () => {
     await runShard({ number: 1, count: 1, options: {} });
     const { failures } = await runCampaign({ scenario: tokenRing, seeds: firstSeeds(20), run: PLANTED, bail: true });
     const file = writeFailureFile(directory, failures[0]!.failure!);
-    const { result, files } = merge('.');
+    const { campaigns, result, files } = merge('.');
+    expect(campaigns[0]!.result.failures).toMatchObject([{ options: PLANTED }]);
     expect([verdictOf(result), result.failures[0]!.seed, ...files.values()]).toEqual([
       'violation',
       failures[0]!.seed,
@@ -277,6 +352,13 @@ describe('campaigns that cannot be added up', () => {
     const missing = [expect.stringContaining(`is other, not ${tokenRing.name}. Its result: violation (${title})`)];
     expect(merge('old', 'new').result).toMatchObject({ seedsRun: 20, failures: [], missing });
   });
+});
+
+it('a merge without a readable shard lists the failure files', async () => {
+  const file = await runShard({ number: 1, count: 1 });
+  const { files } = merge('.');
+  fs.truncateSync(file);
+  for (const failureFile of files.values()) expect(() => merge('.')).toThrow(failureFile);
 });
 
 it('a merge without shards is an error', () => {

@@ -1,10 +1,9 @@
 /** `barksim merge <directories..>`: combines the results of sharded campaigns into one report. */
-import fs from 'node:fs';
 import {
   keyOfFailure,
   mergeShards,
-  readFailureFile,
   shrunkFileOf,
+  tryReadFailureFile,
   verdictOf,
   withCampaignGaps,
   type CampaignResult,
@@ -33,11 +32,13 @@ export const mergeCommand = defineCommand({
     const reports = new CampaignReports(terminal, args);
     const { campaigns, result, files } = mergeShards(args.directories);
     const latest = campaigns.at(-1)!;
-    const candidates = Array.from(files, ([key, file]) => [key, shrunkFileOf(file)] as const);
-    const smallFiles = new Map(candidates.filter(([, file]) => fs.existsSync(file)));
+    const smallFiles = new Map<string, string>();
     const failures = result.failures.map((each) => {
-      const file = smallFiles.get(keyOfFailure(each));
-      return file === undefined ? each : { ...each, failure: readFailureFile(file) };
+      const file = files.get(keyOfFailure(each));
+      const small = file === undefined ? undefined : tryReadFailureFile(shrunkFileOf(file));
+      if (small === undefined) return each;
+      smallFiles.set(keyOfFailure(each), shrunkFileOf(file!));
+      return { ...each, failure: small };
     });
     const { scenario } = await findScenarioOfFile(catalog, latest.identity.scenario).catch((error: unknown) => {
       throw error instanceof UsageError ? new UsageError(`cannot merge the campaign: ${error.message}`) : error;

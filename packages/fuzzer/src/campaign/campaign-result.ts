@@ -24,7 +24,7 @@ export interface CampaignFailure {
   readonly eventIndex: number;
   /** Replay details. Undefined if enough seeds with this finding already have them, or the seed passed when rerun. */
   readonly failure: Failure | undefined;
-  /** The seed's run options. Only set by `barksim merge`, for a campaign that it leaves out of the totals. */
+  /** The seed's run options. Only set by `barksim merge`, if they can differ from the newest campaign's. */
   readonly options?: SeedOptions;
 }
 

@@ -2,10 +2,12 @@
  * Merges the shards of one or more campaigns. One campaign's result matches an unsharded campaign, except that the
  * limit on detailed failures per finding (`examinedPerTitle`) applies to each shard separately.
  */
+import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { counted, NO_FAULTS, titleOf, type Commit, type Failure } from '@barksim/sim-core';
 import { InputFileError } from '../failure/versioned-file.ts';
-import { bySeed } from '../seeds/seed-sequence.ts';
+import type { SeedOptions } from '../seed-options.ts';
+import { bySeed, isNamedSeed } from '../seeds/seed-sequence.ts';
 import {
   CAMPAIGN_ENDS,
   CampaignTotals,
@@ -25,7 +27,7 @@ export interface MergedCampaign {
   /** The commit's hash, or a hash of the code if it isn't all committed. */
   readonly version: string;
   readonly startedAt: string;
-  readonly hasCodeCoverage: boolean;
+  readonly settings: ShardResult['settings'];
   readonly workers: number;
   /** Only has the findings if the campaign is left out of the totals. */
   readonly result: CampaignResult;
@@ -34,7 +36,7 @@ export interface MergedCampaign {
 export interface MergedShards {
   /** Oldest first. Never empty. */
   readonly campaigns: readonly MergedCampaign[];
-  /** The sum of the campaigns, plus the failures that only have a failure file. */
+  /** The sum of the campaigns. */
   readonly result: CampaignResult;
   /** Failure file paths, keyed by `keyOfFailure`. */
   readonly files: ReadonlyMap<string, string>;
@@ -49,7 +51,12 @@ type Attempt = ShardResult & { readonly file: string };
 export function mergeShards(directories: readonly string[]): MergedShards {
   const { shards, failureFiles, problems: missing } = readOutDirectories(directories);
   const attempts = Array.from(shards, ([file, shard]): Attempt => ({ ...shard, file })).sort(byStart);
-  if (attempts.length === 0) throw new InputFileError(missing[0] ?? 'no shards to merge');
+  for (const [file, failure] of failureFiles) {
+    const owner = findOwner(attempts, file, failure);
+    if (owner !== undefined) attempts[attempts.indexOf(owner)] = withFailureFile(owner, file, failure);
+    else missing.push(`no shard for ${file}, a failure of ${failure.scenario} (${titleOf(failure.violation)})`);
+  }
+  if (attempts.length === 0) throw new InputFileError(missing.join('. ') || 'no shards to merge');
   const campaigns = mergeCampaigns(attempts, missing);
 
   const wallMillis = campaigns.reduce((sum, { result }) => sum + result.wallMillis, 0);
@@ -61,20 +68,7 @@ export function mergeShards(directories: readonly string[]): MergedShards {
   const files = new Map(
     attempts.filter(({ campaign }) => campaign.scenario === sum.scenario).flatMap((attempt) => [...attempt.files]),
   );
-  const failures = [...sum.failures];
-  const reported = new Set(failures.map(keyOfFailure));
-  for (const [file, failure] of failureFiles) {
-    const found = campaignFailureOf(failure);
-    // The search for harm saves a second file for a seed that is already reported.
-    const isReported = reported.has(keyOfFailure(found)) || failures.some(({ seed }) => seed === failure.ruleSeed);
-    if (failure.scenario !== sum.scenario) missing.push(`no shard for ${file}, a failure of ${failure.scenario}`);
-    else if (!isReported) {
-      failures.push(found);
-      reported.add(keyOfFailure(found));
-      files.set(keyOfFailure(found), file);
-    }
-  }
-  const result = { ...sum, failures: withFirstStories(failures), ...(missing.length > 0 && { missing }) };
+  const result = { ...sum, failures: withFirstStories(sum.failures), ...(missing.length > 0 && { missing }) };
   return { campaigns, result, files };
 }
 
@@ -87,10 +81,30 @@ function versionOf({ commit, code }: ShardResult): string {
   return commit?.isDirty === false ? commit.hash : code;
 }
 
-function campaignFailureOf(failure: Failure): CampaignFailure {
-  const { seed, failingSeed, violation } = failure;
-  const { property, eventIndex } = violation;
-  return { seed: failingSeed?.seed ?? seed, property, title: titleOf(violation), eventIndex, failure };
+/** Returns the attempt that most likely saved a failure file that no shard lists. */
+function findOwner(attempts: readonly Attempt[], file: string, failure: Failure): Attempt | undefined {
+  const ofScenario = attempts.filter(({ campaign }) => campaign.scenario === failure.scenario);
+  const neighbors = ofScenario.filter((attempt) => path.dirname(attempt.file) === path.dirname(file));
+  const candidates = neighbors.length > 0 ? neighbors : ofScenario;
+  return candidates.findLast(({ commit }) => commit?.hash === failure.commit?.hash) ?? candidates.at(-1);
+}
+
+function withFailureFile(attempt: Attempt, file: string, failure: Failure): Attempt {
+  const { property, eventIndex } = failure.violation;
+  const seed = failure.ruleSeed ?? failure.failingSeed?.seed ?? failure.seed;
+  const found = { seed, property, title: titleOf(failure.violation), eventIndex, failure, options: optionsOf(failure) };
+  const { result, files } = attempt;
+  if (files.has(keyOfFailure(found))) return attempt;
+  return {
+    ...attempt,
+    result: { ...result, failures: [...result.failures, found] },
+    files: new Map(files).set(keyOfFailure(found), file),
+  };
+}
+
+function optionsOf({ seed, failingSeed = { seed }, ruleSeed, options: { bug, strict } }: Failure): SeedOptions {
+  const { seed: _seed, ...options } = failingSeed;
+  return { ...options, strict, ...(bug !== null && { bug }), ...(ruleSeed !== undefined && { onlyHarm: true }) };
 }
 
 /** Groups the attempts into campaigns. If two campaigns can't be added up, only the newer one counts in the totals. */
@@ -115,7 +129,7 @@ function mergeCampaigns(attempts: readonly Attempt[], missing: string[]): Merged
       continue;
     }
     missing.push(problem);
-    const failures = result.failures.map((failure) => ({ ...failure, options: identity.options }));
+    const failures = result.failures.map((failure) => ({ options: identity.options, ...failure }));
     campaigns.unshift({ ...campaign, result: findingsOf({ ...result, failures }) });
   }
   return campaigns;
@@ -124,7 +138,7 @@ function mergeCampaigns(attempts: readonly Attempt[], missing: string[]): Merged
 function keyOfCampaign(attempt: Attempt): string {
   const { scenario, seeds, options } = attempt.campaign;
   const { shard, settings } = attempt;
-  return JSON.stringify([scenario, versionOf(attempt), seeds, shard.count, options, 'coverage' in settings]);
+  return JSON.stringify([scenario, versionOf(attempt), seeds, shard.count, options, settings]);
 }
 
 /** Returns the reason why two campaigns can't be added up, if there is one. */
@@ -134,7 +148,9 @@ function findConflict(older: MergedCampaign, newer: MergedCampaign): string | un
   if (scenario !== other.scenario) return `its scenario is ${scenario}, not ${other.scenario}`;
   if (!isDeepStrictEqual(options, other.options))
     return `its options are ${JSON.stringify(options)}, not ${JSON.stringify(other.options)}`;
-  if (older.hasCodeCoverage !== newer.hasCodeCoverage) return 'its --coverage setting differs from a newer campaign';
+  const names = Object.keys({ ...older.settings, ...newer.settings });
+  const different = names.filter((name) => older.settings[name] !== newer.settings[name]);
+  if (different.length > 0) return `it differs from a newer campaign in ${different.join(' and ')}`;
   const isDisjoint = startsAfter(seeds, other.seeds) || startsAfter(other.seeds, seeds);
   if (older.version !== newer.version || isDisjoint) return undefined;
   return (
@@ -154,7 +170,8 @@ function summarize(result: CampaignResult): string {
 }
 
 /** Merges one campaign's attempts, and appends what it lacks to `missing`. */
-function mergeCampaign(attempts: readonly Attempt[], isOneOfMany: boolean, missing: string[]): MergedCampaign {
+function mergeCampaign(all: readonly Attempt[], isOneOfMany: boolean, missing: string[]): MergedCampaign {
+  const attempts = all.map((attempt) => withoutResolvedError(attempt, all));
   const first = attempts[0]!;
   const { campaign: identity, commit, startedAt, settings } = first;
   const version = versionOf(first);
@@ -173,10 +190,13 @@ function mergeCampaign(attempts: readonly Attempt[], isOneOfMany: boolean, missi
   const { count } = first.shard;
   const where = isOneOfMany ? ` (seeds ${identity.seeds}, code ${version.slice(0, 10)})` : '';
   const absent = Array.from({ length: count }, (_, index) => index + 1).filter((number) => !byNumber.has(number));
-  if (absent.length > 0)
-    missing.push(`missing shards ${absent.map((number) => `${number}/${count}`).join(', ')}${where}`);
+  const names = absent.map((number) => `${number}/${count}`).join(', ');
+  if (absent.length > 0) missing.push(`missing shards ${names}${where}; pass every shard's --out directory`);
   for (const { shard, result } of shards.filter((each) => !isFinished(each)))
-    missing.push(`shard ${shard.number}/${count} is unfinished after ${counted(result.seedsRun, 'seed')}${where}`);
+    missing.push(
+      `shard ${shard.number}/${count} is unfinished after ${counted(result.seedsRun, 'seed')}${where}; ` +
+        'run the same command again to resume it',
+    );
 
   // All shards have the same first run, so it only counts once.
   const included = withoutRepeats(shards, ({ result, file }) => (result.endedBy === 'first-run' ? '' : file));
@@ -184,19 +204,38 @@ function mergeCampaign(attempts: readonly Attempt[], isOneOfMany: boolean, missi
   const results = [...findings, ...included.map(({ result }) => result)];
   const result = addResults(results, Math.max(...results.map(({ wallMillis }) => wallMillis)));
   const workers = shards.reduce((sum, shard) => sum + shard.workers, 0);
-  return { identity, commit, version, startedAt, hasCodeCoverage: 'coverage' in settings, workers, result };
+  return { identity, commit, version, startedAt, settings, workers, result };
 }
 
-/** Returns the attempt at a shard that counts in the totals, preferably a finished one. */
+/** Treats a broken attempt as an interrupted one if another attempt has since run the seed that it stopped at. */
+function withoutResolvedError(attempt: Attempt, all: readonly Attempt[]): Attempt {
+  const { shard, result, namedSeeds } = attempt;
+  if (result.broken === undefined) return attempt;
+  const { seed } = result.broken;
+  const isPast = (other: Attempt): boolean => {
+    if (seed === NO_FAULTS) return isFinished(other) && other.result.broken === undefined;
+    return isNamedSeed(seed) ? other.namedSeeds.length > namedSeeds.length : other.result.seedsRun > result.seedsRun;
+  };
+  const isResolved = all.some((other) => other.shard.number === shard.number && isPast(other));
+  return isResolved ? { ...attempt, result: { ...result, broken: undefined, endedBy: 'interrupted' } } : attempt;
+}
+
+/** Returns the attempt at a shard that counts in the totals: a finished one, unless another had more left to do. */
 function chooseAttempt(attempts: readonly Attempt[], missing: string[]): Attempt {
   const sorted = attempts.toSorted(byProgress);
-  const chosen = sorted.findLast(isFinished) ?? sorted.at(-1)!;
-  const other = sorted.find(
-    ({ code, settings }) => code !== chosen.code || !isDeepStrictEqual(settings, chosen.settings),
-  );
+  const finished = sorted.findLast(isFinished);
+  const chosen = sorted.findLast((each) => !isFinished(each) && !replaces(finished, each)) ?? finished!;
+  const other = sorted.find(({ code }) => code !== chosen.code);
   if (other !== undefined)
-    missing.push(`${chosen.file} and ${other.file} are the same shard with different code or options; delete one`);
+    missing.push(`${chosen.file} and ${other.file} are the same shard with different code; delete one`);
   return chosen;
+}
+
+/** An attempt that ran out of time only replaces one with a larger budget if it ran longer, as after resuming it. */
+function replaces(finished: Attempt | undefined, unfinished: Attempt): boolean {
+  if (finished?.result.endedBy !== 'time') return finished !== undefined;
+  const hasRunLonger = finished.result.wallMillis > unfinished.result.wallMillis;
+  return hasRunLonger || finished.timeBudgetMillis >= unfinished.timeBudgetMillis;
 }
 
 /** Returns a result that reports the same findings, but adds nothing to the totals. */

@@ -5,7 +5,7 @@ import type { Failure } from '@barksim/sim-core';
 import { TEMPORARY_ENDING } from '../failure/atomic-file.ts';
 import { readFailureFile, SHRUNK_ENDING, startsLikeFailureFile } from '../failure/failure-file.ts';
 import { describeFileError } from '../failure/file-errors.ts';
-import { InputFileError } from '../failure/versioned-file.ts';
+import { InputFileError, readEach } from '../failure/versioned-file.ts';
 import { isShardFile, readShardFile, type ShardResult } from './shard-file.ts';
 
 const EXPECTED = 'expected the --out directory of `barksim fuzz --shard`';
@@ -20,26 +20,16 @@ interface Contents {
 
 export function readOutDirectories(directories: readonly string[]): Contents {
   const problems: string[] = [];
-  const readEach = <Content>(files: readonly string[], read: (file: string) => Content): Map<string, Content> => {
-    const contents = new Map<string, Content>();
-    for (const file of files) {
-      try {
-        contents.set(file, read(file));
-      } catch (error) {
-        if (!(error instanceof InputFileError)) throw error;
-        problems.push(error.message);
-      }
-    }
-    return contents;
-  };
-  const listings = readEach(directories, listFiles);
+  const report = (problem: string): void => void problems.push(problem);
+  const listings = readEach(directories, listFiles, report);
   for (const [directory, files] of listings)
     if (!files.some(isShardFile)) problems.push(`no shards in ${directory}; ${EXPECTED}`);
   const all = [...listings.values()].flat();
-  const shards = readEach(all.filter(isShardFile), readShardFile);
+  const shards = readEach(all.filter(isShardFile), readShardFile, report);
   const known = new Set(shards.values().flatMap(({ files }) => files.values()));
-  const others = all.filter((file) => !known.has(file) && !hasOriginal(file) && startsLikeFailureFile(file));
-  return { shards, failureFiles: readEach(others, readFailureFile), problems };
+  const others = all.filter((file) => !known.has(file) && !isShardFile(file) && !hasOriginal(file));
+  const unlisted = [...readEach(others, startsLikeFailureFile, report)].flatMap(([file, is]) => (is ? file : []));
+  return { shards, failureFiles: readEach(unlisted, readFailureFile, report), problems };
 }
 
 function listFiles(directory: string): string[] {

@@ -35,7 +35,13 @@ import {
 } from '@barksim/sim-core/schema';
 import { tryReadFailureFile } from '../failure/failure-file.ts';
 import { COMMIT } from '../failure/validate-failure.ts';
-import { InputFileError, readVersionedFile, writeWithDirectory, type FileFormat } from '../failure/versioned-file.ts';
+import {
+  InputFileError,
+  readEach,
+  readVersionedFile,
+  writeWithDirectory,
+  type FileFormat,
+} from '../failure/versioned-file.ts';
 import type { SeedOptions } from '../seed-options.ts';
 import { seedsAt, type SeedSequence, type Shard } from '../seeds/seed-sequence.ts';
 import { prepareRun, runOrTimeOut } from '../seeds/stoppable.ts';
@@ -55,14 +61,16 @@ export interface ShardIdentity {
   readonly commit: Commit | null;
   /** A hash of the project's code. */
   readonly code: string;
-  /** The other command-line options that affect the result, such as `bail`. */
-  readonly settings: object;
+  /** A hash of each other argument that affects the result, by its name in messages, such as `--env`. */
+  readonly settings: Readonly<Record<string, string>>;
 }
 
 export interface ShardResult extends ShardIdentity, Checkpoint {
   /** When the first attempt started, in ISO 8601 format. */
   readonly startedAt: string;
   readonly workers: number;
+  /** This attempt's time budget, which includes the time of the attempts before it. 0 if it has none. */
+  readonly timeBudgetMillis: number;
   /** Failure file paths, keyed by `keyOfFailure`. */
   readonly files: ReadonlyMap<string, string>;
 }
@@ -120,9 +128,10 @@ const shardFile = fields({
   }),
   commit: orNull(COMMIT),
   code: fingerprint,
-  settings: recordOf(anything),
+  settings: recordOf(text),
   startedAt: matching(/^\d{4}-\d\d-\d\dT[\d:.]+Z$/, 'a time such as 2027-01-08T03:00:00.000Z'),
   workers: count,
+  timeBudgetMillis: count,
   namedSeeds: listOf(text),
   verified: recordOf(fingerprint),
   result: fields(
@@ -197,15 +206,19 @@ export function writeShardFile(file: string, { result, files, ...rest }: ShardRe
   });
   const nondeterministic = result.nondeterministic.map(toPlainJson);
   const stored = { ...result, failures, nondeterministic, wallMillis: Math.round(result.wallMillis) };
-  writeWithDirectory(file, formatVersionedFile(FORMAT, { ...rest, result: stored }));
+  writeWithDirectory(file, formatVersionedFile(FORMAT, { ...rest, result: stored }), { flush: true });
 }
 
-/** Returns the attempt to resume. Throws InputFileError if a file is invalid, or the first seed ran differently. */
-export function findFurthestAttempt(directory: string, identity: ShardIdentity): ShardResult | undefined {
+/** Returns the readable attempt to resume. Throws InputFileError if the first seed ran differently. */
+export function findFurthestAttempt(
+  directory: string,
+  identity: ShardIdentity,
+  onUnreadable: (problem: string) => void,
+): ShardResult | undefined {
   const names = fs.existsSync(directory) ? fs.readdirSync(directory).sort() : [];
-  const attempts = names
-    .filter((name) => name.startsWith(prefixOf(identity)) && isShardFile(name))
-    .map((name) => readShardFile(path.join(directory, name)));
+  const own = names.filter((name) => name.startsWith(prefixOf(identity)) && isShardFile(name));
+  const files = own.map((name) => path.join(directory, name));
+  const attempts = [...readEach(files, readShardFile, onUnreadable).values()];
   if (attempts.some(({ campaign }) => haveDifferentRuns(campaign, identity.campaign)))
     throw new InputFileError(
       `cannot resume the shard in ${directory}, because its first seed now gives a different run. ` +

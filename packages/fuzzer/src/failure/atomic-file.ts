@@ -20,8 +20,11 @@ export function temporaryName(target: string): string | undefined {
   return `${target}.${randomBytes(4).toString('hex')}${TEMPORARY_ENDING}`;
 }
 
-/** Replaces the target atomically, and keeps its permissions. If this fails, the old file is unchanged. */
-export function writeAtomically(target: string, text: string): void {
+/**
+ * Replaces the target atomically, and keeps its permissions. If this fails, the old file is unchanged. Without `flush`,
+ * a power loss can leave the file torn.
+ */
+export function writeAtomically(target: string, text: string, { flush = false } = {}): void {
   const unfinished = temporaryName(target);
   if (unfinished === undefined) {
     fs.writeFileSync(target, text);
@@ -30,7 +33,7 @@ export function writeAtomically(target: string, text: string): void {
   try {
     const replaced = fs.lstatSync(target, { throwIfNoEntry: false });
     const mode = replaced?.isFile() ? replaced.mode : undefined;
-    fs.writeFileSync(unfinished, text, { mode });
+    fs.writeFileSync(unfinished, text, { mode, flush });
     // The umask may have removed some permissions.
     if (mode !== undefined) fs.chmodSync(unfinished, mode);
     fs.renameSync(unfinished, target);

@@ -19,9 +19,26 @@ export class InputFileError extends Error {
 }
 
 /** Writes a file atomically, creating its directory if needed. */
-export function writeWithDirectory(file: string, text: string): void {
+export function writeWithDirectory(file: string, text: string, options?: { flush: boolean }): void {
   makeDirectory(path.dirname(file));
-  writeAtomically(file, text);
+  writeAtomically(file, text, options);
+}
+
+/** Reads each file, and returns the contents by path. Reports the files that are unreadable or invalid, and goes on. */
+export function readEach<Content>(
+  files: readonly string[],
+  read: (file: string) => Content,
+  onProblem: (problem: string) => void,
+): Map<string, Content> {
+  const contents = new Map<string, Content>();
+  for (const file of files) {
+    try {
+      contents.set(file, read(file));
+    } catch (error) {
+      onProblem(error instanceof InputFileError ? error.message : `cannot read ${file}: ${describeFileError(error)}`);
+    }
+  }
+  return contents;
 }
 
 /** Returns the content without its format and version. Throws InputFileError if the file is missing or invalid. */

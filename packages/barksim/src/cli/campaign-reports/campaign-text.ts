@@ -237,8 +237,7 @@ function inconclusiveSeeds({ width, style }: Terminal, report: CampaignReport): 
 
 function missingResults({ style }: Terminal, { missing }: CampaignResult): string {
   if (missing === undefined) return '';
-  const advice = "Add each shard's directory, and run unfinished shards again with the same command to resume them.";
-  return [style.bad('Results are missing:'), ...missing.map((text) => `  ${printable(text)}`), advice].join('\n');
+  return [style.bad('Results are missing:'), ...missing.map((text) => `  ${printable(text)}`)].join('\n');
 }
 
 function diagnosis({ style, width }: Terminal, { nondeterministic: [first] }: CampaignResult): string {

@@ -1,8 +1,8 @@
 /** `barksim fuzz`: runs a scenario or program files with many seeds. */
-import fs from 'node:fs';
 import os from 'node:os';
 import type { InferredOptionTypes } from 'yargs';
 import { printable } from '@barksim/debugger';
+import { digestOf } from '@barksim/processes/cache-directory';
 import { findLayout, isDivergenceError, isTimeoutError, isUsageError, UsageError } from '@barksim/project';
 import { callFromEventLoop, counted, NO_FAULTS, titleOf } from '@barksim/sim-core';
 import { findUserErrorLocation } from '@barksim/sim-core/built-in-sources';
@@ -13,10 +13,10 @@ import {
   identifyCampaign,
   keyOfFailure,
   PoolRunner,
-  readFailureFile,
   SEED_LIMIT_MILLIS,
   seedsOfShard,
   shrunkFileOf,
+  tryReadFailureFile,
   writeAtomically,
   type BrokenSeed,
   type CampaignFailure,
@@ -95,10 +95,10 @@ const OPTIONS = {
   ...PROGRAM_OPTIONS,
 } as const;
 
-/** The options that must be the same to resume a shard, besides its seeds and the options of each run. */
-const SHARD_SETTINGS = ['bail', 'coverage', 'verify', 'verify-every', 'seed-time', ...Object.keys(PROGRAM_OPTIONS)];
+/** The options that must be the same to resume or add up shards, besides the options of each run. */
+const SHARD_SETTINGS = ['bail', 'coverage', 'verify', 'verify-every', ...Object.keys(PROGRAM_OPTIONS)];
 
-type FuzzArguments = InferredOptionTypes<typeof OPTIONS>;
+type FuzzArguments = InferredOptionTypes<typeof OPTIONS & typeof SCENARIO_ARGUMENT>;
 
 export const fuzzCommand = defineCommand({
   positionals: SCENARIO_ARGUMENT,
@@ -348,8 +348,9 @@ async function explainFirstFailures(
     if (first.failure === undefined) continue;
     const key = keyOfFailure(first);
     const file = files.get(key);
-    if (file !== undefined && earlierFiles?.has(key) === true && fs.existsSync(shrunkFileOf(file))) {
-      failures[failures.indexOf(first)] = { ...first, failure: readFailureFile(shrunkFileOf(file)) };
+    const small = file !== undefined && earlierFiles?.has(key) === true && tryReadFailureFile(shrunkFileOf(file));
+    if (small) {
+      failures[failures.indexOf(first)] = { ...first, failure: small };
       smallFiles.set(key, shrunkFileOf(file));
       attempts += 1;
       continue;
@@ -397,18 +398,28 @@ async function writePages(
 async function openShard({ project }: CommandContext, plan: FuzzPlan): Promise<ShardStore | undefined> {
   const { terminal, scenario, seeds, options, args } = plan;
   if (args.shard === undefined) return undefined;
-  const given = Object.entries(args).filter(([name, value]) => SHARD_SETTINGS.includes(name) && value !== false);
   const identify = () => callFromEventLoop(() => identifyCampaign(scenario, seeds, options));
   const store = new ShardStore(plan, {
     shard: args.shard,
     campaign: await withRunProgress(terminal, 'running the first seed', identify),
     commit: currentCommit() ?? null,
     code: hashCode((await findLayout(project.directory)).directory),
-    // Having a time budget changes which trials run, but its length only decides when to stop.
-    settings: { ...Object.fromEntries(given.sort()), hasTimeBudget: args.time !== undefined },
+    settings: hashSettings(plan),
   });
   const seedsRun = store.earlier?.result.seedsRun;
   if (seedsRun !== undefined)
     printProblem(terminal, `resuming the shard in ${plan.out} after ${counted(seedsRun, 'seed')}`);
   return store;
+}
+
+/** Hashes the arguments in `ShardIdentity.settings`, because some can contain secrets. */
+function hashSettings({ terminal, args }: FuzzPlan): Record<string, string> {
+  const settings: (readonly [string, unknown])[] = [
+    ['its files', terminal.namedScenario && args.scenario],
+    // Having a time budget changes which trials run, but its length only decides when to stop.
+    ['--time', args.time !== undefined],
+    ...SHARD_SETTINGS.map((name) => [`--${name}`, args[name as keyof FuzzArguments]] as const),
+  ];
+  const given = settings.filter(([, value]) => value !== undefined && value !== false);
+  return Object.fromEntries(given.map(([name, value]) => [name, digestOf(value)]));
 }

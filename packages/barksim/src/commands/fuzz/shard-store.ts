@@ -9,13 +9,14 @@ import {
   type ShardResult,
 } from '@barksim/fuzzer';
 import { writeOrWarn } from '../../output/out-directory.ts';
-import type { Terminal } from '../../output/terminal.ts';
+import { printProblem, type Terminal } from '../../output/terminal.ts';
 
 interface Destination {
   readonly terminal: Terminal;
   readonly out: string;
   /** Read at each save, because it can drop during the campaign. */
   readonly workers: number;
+  readonly args: { readonly time: number | undefined };
 }
 
 export class ShardStore implements CheckpointStore {
@@ -30,7 +31,9 @@ export class ShardStore implements CheckpointStore {
   readonly #startedAt: string;
 
   constructor(destination: Destination, identity: ShardIdentity) {
-    this.earlier = findFurthestAttempt(destination.out, identity);
+    this.earlier = findFurthestAttempt(destination.out, identity, (problem) =>
+      printProblem(destination.terminal, `${problem}. Skipping it, but \`merge\` won't pass until you delete it`),
+    );
     this.files = new Map(this.earlier?.files);
     this.#destination = destination;
     this.#identity = identity;
@@ -41,8 +44,9 @@ export class ShardStore implements CheckpointStore {
   save(checkpoint: Checkpoint): void {
     // A usage error says nothing about the seeds, so it mustn't end the shard.
     if (checkpoint.result.broken?.isUsageError === true) return;
-    const { terminal, out, workers } = this.#destination;
-    const content = { ...this.#identity, startedAt: this.#startedAt, workers, ...checkpoint, files: this.files };
+    const { terminal, out, workers, args } = this.#destination;
+    const attempt = { startedAt: this.#startedAt, workers, timeBudgetMillis: Math.ceil(args.time ?? 0) };
+    const content = { ...this.#identity, ...attempt, ...checkpoint, files: this.files };
     this.isSaved = writeOrWarn(terminal, `the shard's result to ${out}`, () => writeShardFile(this.#file, content));
   }
 }

@@ -75,7 +75,7 @@ describe('code coverage', () => {
     expect(takeLcov()).toBe(lcov);
 
     await fuzz('--shard', '2/2', '--out', '2');
-    expect((await barksim(['merge', '1', '2'])).stderr).toContain('their --coverage settings are true and false');
+    expect((await barksim(['merge', '1', '2'])).stdout).toContain('differs from a newer campaign in --coverage');
     expect((await fuzz()).fingerprint).toBe(fingerprint);
   });
 

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
-import { SLOW, workingDirectory, writeProject } from '../../../../../testing/test-kit.ts';
+import { filesIn, SLOW, workingDirectory, writeProject } from '../../../../../testing/test-kit.ts';
 import { barksim, parsed } from '../../support/run-barksim.ts';
 import { FAILING, readProjectFile, writeTinyProject } from '../../support/tiny-project.ts';
 
@@ -35,7 +35,7 @@ it('reports the findings of the other shards if one is missing', async () => {
   const { status, stdout } = await barksim(['merge', 'a', 'b', '--reporter', 'github']);
   expect(status).toBe(1);
   expect(stdout).toContain('3 of 3 seeds failed');
-  expect(stdout).toMatch(/Results are missing:\n {2}no shards in b; .*\n {2}missing shards 2\/2\n/);
+  expect(stdout).toMatch(/Results are missing:\n {2}no shards in b; .*\n {2}missing shards 2\/2; pass every/);
   expect(stdout).toMatch(/^::error .*missing shards 2\/2/m);
 });
 
@@ -57,17 +57,59 @@ it('reports the failures of a campaign with other options, and the commands that
 
 it('a shard resumes with the same command, but not after its code or options change', SLOW, async () => {
   const command = [...CAMPAIGN, '--shard', '1/1', '--out', 'a'];
-  await barksim(command);
-  writeProject({ 'result.json': '{}', 'fuzz.log': 'output' });
+  await barksim([...command, '--reporter', 'json=result.json', '--reporter', 'junit=result.xml']);
+  writeProject({ 'fuzz.log': 'output' });
   expect(await barksim(command)).toMatchObject({
     status: 1,
     stdout: expect.stringContaining('6 of 6 seeds failed'),
     stderr: 'barksim: resuming the shard in a after 6 seeds\n',
   });
   expect((await barksim([...command, '--bail'])).stderr).not.toContain('resuming');
-  expect((await barksim(['merge', 'a'])).stdout).toContain('the same shard with different code or options');
+  expect((await barksim(['merge', 'a'])).stdout).toContain('differs from a newer campaign in --bail');
   writeProject({ 'src/store.ts': 'export {};' });
   expect((await barksim(command)).stderr).not.toContain('resuming');
+});
+
+it('--shard 1/1 checks what an unsharded campaign checks', SLOW, async () => {
+  const scenarios = `
+    import { defineScenario, program } from 'barksim';
+    import { ticks } from './tiny.sim.mjs';
+    export const unchecked = defineScenario({ name: 'unchecked', nodes: { n: program({ start: () => ({}) }) } });
+    export const failing = { ...ticks, name: 'failing', build: (plan) => ticks.build(plan, 'skips') };`;
+  writeProject({ 'more.sim.mjs': scenarios });
+  const fuzz = (name: string, ...more: string[]) => barksim(['fuzz', name, '--seeds', '1', '--json', ...more]);
+  const whole = await fuzz('unchecked');
+  const shard = await fuzz('unchecked', '--shard', '1/1', '--out', 'a');
+  expect([shard.status, parsed(shard).gaps]).toEqual([4, parsed(whole).gaps]);
+  await fuzz('failing');
+  expect(parsed(await fuzz('failing', '--shard', '1/1', '--out', 'b')).saved).toHaveLength(1);
+});
+
+it('shards of program files only resume and add up with the same arguments, which stay private', SLOW, async () => {
+  writeProject({ 'v1.mjs': 'setInterval(() => {}, 1000);', 'v2.mjs': 'setInterval(() => {}, 2000);' });
+  const options = ['--seeds', '2', '--faults', 'none', '--duration', '1s', '--out', 'a', '--shard'];
+  await barksim(['fuzz', 'api=v1.mjs', ...options, '1/2']);
+  expect((await barksim(['fuzz', 'api=v2.mjs', ...options, '1/2'])).stderr).not.toContain('resuming');
+  await barksim(['fuzz', 'api=v2.mjs', ...options, '2/2', '--env', 'TOKEN=hunter2hunter2']);
+  const { missing } = parsed(await barksim(['merge', 'a', '--json', '--programs', 'api=v2.mjs']));
+  expect(missing).toContainEqual(expect.stringMatching(/differs from a newer campaign in --env$/));
+  for (const name of filesIn('a')) expect(readProjectFile(`a/${name}`)).not.toContain('hunter2');
+});
+
+it('reports the harm that a shard found after a broken rule', SLOW, async () => {
+  await barksim(['fuzz', 'harm', '--bug', 'falls', '--seeds', '1', '--shard', '1/1', '--out', 'a']);
+  expect(parsed(await barksim(['merge', 'a', '--json'])).failures).toMatchObject([
+    { title: 'counts ticks' },
+    { title: 'loses nothing', harm: 'loss', command: 'barksim fuzz harm --seeds 0..0 --bug falls --only-harm' },
+  ]);
+});
+
+it('a torn shrunk file stops neither the merge nor the shard', SLOW, async () => {
+  const command = ['fuzz', ...FAILING, '--seeds', '1', '--shard', '1/1', '--out', 'a', '--json'];
+  const [{ file, smallFile }] = parsed(await barksim(command)).failures;
+  writeProject({ [smallFile]: '{' });
+  expect(parsed(await barksim(['merge', 'a', '--json'])).failures).toMatchObject([{ file, smallFile: null }]);
+  expect(await barksim(command)).toMatchObject({ status: 1 });
 });
 
 it('adds up nights, and says when a finding was first and last seen', SLOW, async () => {
