@@ -1,39 +1,73 @@
-/** Hashes a project's code, so that a shard never resumes after it has changed. */
+/** Hashes the code under test, so that a shard never resumes after it has changed. */
+import { spawnSync } from 'node:child_process';
 import { createHash, hash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
+import { ignoringErrors, isInCache } from '@barksim/processes/cache-directory';
+import { findUpwards } from '@barksim/project';
 import { ENGINE_VERSION } from '@barksim/sim-core';
 import { uncommittedChanges } from './commit.ts';
 
-/** Matches code by its name, because a container image often has no Git repository to ask. */
-const CODE =
-  /\.(?:[cm]?[jt]sx?|sql|wasm|go|rs|py|java|jar|[ch]|cc|[ch]pp)$|^package\.json$|[.-]lock(?:\.json|\.yaml)?$/;
-const EXECUTABLE_BITS = 0o111;
+/** Matches the names of failure files and their pages, shard files, code coverage, temporary files and logs. */
+const OUTPUT_NAME = /\.(?:seed-.+|explored.*)\.(?:json|html)$|\.(?:shard|lcov|unfinished|probe|log)$|^nohup\.out$/;
+/** Matches the start of a JSON or JUnit report, which can have any name. It's empty until its command has ended. */
+const REPORT = /^(?:$|\{"scenario":"[^"]*","(?:bug|error)":|<\?xml[^>]*>\s*<testsuites name="barksim")/;
+/** A larger file is identified by its size and its start. Its modification time would differ between machines. */
+const MAX_READ_BYTES = 16 << 20;
 
-/** Covers source files, executables, lockfiles and uncommitted changes, but no reports or logs. */
-export function hashCode(directory: string): string {
+/**
+ * Covers the project, the uncommitted changes in its repository, the paths in `named`, and the packages of named
+ * files. The result is the same wherever the project is checked out.
+ */
+export function hashCode(directory: string, named: readonly string[]): string {
   const sum = createHash('sha256').update(`${ENGINE_VERSION}\0${uncommittedChanges()}`);
-  const entries = fs.globSync('**/*', {
-    cwd: directory,
-    withFileTypes: true,
-    exclude: ({ name }) => name === 'node_modules',
-  });
-  const files = entries
-    .filter((entry) => entry.isFile())
-    .map(({ parentPath, name }) => path.relative(directory, path.join(parentPath, name)).replaceAll(path.sep, '/'));
-  for (const file of files.sort()) {
-    const code = readIfCode(path.join(directory, file));
-    if (code !== undefined) sum.update(`\0${file}\0${hash('sha256', code)}`);
+  const visited = new Set<string>();
+  const add = (file: string, name: string): void => {
+    const real = fs.realpathSync(file);
+    const status = fs.statSync(real);
+    if (status.isFile()) {
+      const start = readStart(real, status.size);
+      if (!REPORT.test(start.toString('utf8', 0, 300)))
+        sum.update(`\0${name}\0${status.size}\0${hash('sha256', start)}`);
+    } else if (status.isDirectory() && !visited.has(real)) {
+      visited.add(real);
+      for (const entry of listEntries(real)) tryAdd(path.join(real, entry), `${name}/${entry}`);
+    }
+  };
+  // A run can't read a missing or forbidden file either.
+  const tryAdd = (file: string, name: string): void => ignoringErrors(() => add(file, name));
+  tryAdd(directory, '.');
+  // A Maelstrom command can arrive as one word.
+  for (const file of named.flatMap((word) => (fs.existsSync(word) ? word : word.split(/\s+/)))) {
+    tryAdd(file, 'named');
+    const manifest = ignoringErrors(() => fs.statSync(file).isFile()) ? findUpwards(file, ['package.json']) : undefined;
+    if (manifest !== undefined) tryAdd(path.dirname(manifest), 'package');
   }
   return sum.digest('hex').slice(0, 16);
 }
 
-function readIfCode(file: string): Buffer | undefined {
+/** Lists the files that Git doesn't ignore. If there are none, lists the directory's entries, except hidden folders. */
+function listEntries(directory: string): string[] {
+  const args = ['ls-files', '-z', '--cached', '--others', '--exclude-standard', '--exclude=node_modules'];
+  const mayAskGit = findUpwards(directory, ['.git']) !== undefined;
+  const git = mayAskGit ? spawnSync('git', args, { cwd: directory, encoding: 'utf8', maxBuffer: Infinity }) : undefined;
+  const entries =
+    git?.status === 0 && git.stdout !== ''
+      ? git.stdout.split('\0').slice(0, -1)
+      : fs
+          .readdirSync(directory, { withFileTypes: true })
+          .filter((entry) => entry.name !== 'node_modules' && !(entry.isDirectory() && entry.name.startsWith('.')))
+          .map(({ name }) => name);
+  return entries.filter((entry) => !OUTPUT_NAME.test(entry) && !isInCache(path.join(directory, entry))).sort();
+}
+
+function readStart(file: string, size: number): Buffer {
+  const start = Buffer.alloc(Math.min(size, MAX_READ_BYTES));
+  const descriptor = fs.openSync(file, 'r');
   try {
-    const isProgram = path.extname(file) === '' && (fs.statSync(file).mode & EXECUTABLE_BITS) !== 0;
-    return isProgram || CODE.test(path.basename(file)) ? fs.readFileSync(file) : undefined;
-  } catch {
-    // A run can't read this file either.
-    return undefined;
+    fs.readSync(descriptor, start);
+  } finally {
+    fs.closeSync(descriptor);
   }
+  return start;
 }

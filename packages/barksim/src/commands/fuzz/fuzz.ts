@@ -39,6 +39,7 @@ import { brokenSeedLine, shrinkLine } from '../../output/command-lines.ts';
 import { checkOutDirectory, saveFailure } from '../../output/out-directory.ts';
 import { createProgress, withProgress, withRunProgress } from '../../output/progress.ts';
 import { printError, printHarnessError, printProblem } from '../../output/terminal.ts';
+import { entryFilesOf } from '../../project/catalog.ts';
 import { hashCode } from '../../project/code-hash.ts';
 import { currentCommit } from '../../project/commit.ts';
 import { runCampaignWithoutStories } from '../../runs/runs.ts';
@@ -403,7 +404,7 @@ async function openShard({ project }: CommandContext, plan: FuzzPlan): Promise<S
     shard: args.shard,
     campaign: await withRunProgress(terminal, 'running the first seed', identify),
     commit: currentCommit() ?? null,
-    code: hashCode((await findLayout(project.directory)).directory),
+    code: hashCode((await findLayout(project.directory)).directory, entryFilesOf(plan.catalogUrl)),
     settings: hashSettings(plan),
   });
   const seedsRun = store.earlier?.result.seedsRun;
