@@ -54,9 +54,10 @@ function writeProject() {
     'sim/counter.sim.mjs': SCENARIO,
     'node_modules/.bin/barksim': `#!/bin/sh\nexec node "${BARKSIM}/bundle/main.js" "$@"`,
     'kubernetes.yml': manifest,
-    'cluster/key': String(privateKey.export({ type: 'pkcs1', format: 'pem' })),
-    'cluster/tokens': `${TOKEN},admin,admin,system:masters`,
-    'cluster/config': JSON.stringify({
+    // A shard doesn't count hidden folders as code, so the servers' changing files can't keep it from resuming.
+    '.cluster/key': String(privateKey.export({ type: 'pkcs1', format: 'pem' })),
+    '.cluster/tokens': `${TOKEN},admin,admin,system:masters`,
+    '.cluster/config': JSON.stringify({
       'current-context': 'test',
       contexts: [{ name: 'test', context: { cluster: 'test', user: 'admin' } }],
       clusters: [{ name: 'test', cluster: server }],
@@ -70,13 +71,13 @@ function writeProject() {
 /** Starts a server in the background. `line` is split at whitespace. */
 function startServer(/** @type {string} */ line) {
   const [program, ...args] = line.split(/\s+/);
-  const log = fs.openSync(path.join(folder.path, `cluster/${program}.log`), 'w');
-  spawn(program, args, { cwd: path.join(folder.path, 'cluster'), stdio: ['ignore', log, log] }).unref();
+  const log = fs.openSync(path.join(folder.path, `.cluster/${program}.log`), 'w');
+  spawn(program, args, { cwd: path.join(folder.path, '.cluster'), stdio: ['ignore', log, log] }).unref();
 }
 
 /** Runs kubectl, and returns its output, or undefined if it fails. `line` is split at spaces. */
 function tryKubectl(/** @type {string} */ line, input = '') {
-  const args = ['--kubeconfig=cluster/config', '--cache-dir=cluster/cache', ...line.split(' ')];
+  const args = ['--kubeconfig=.cluster/config', '--cache-dir=.cluster/cache', ...line.split(' ')];
   const { status, stdout, stderr } = spawnSync('kubectl', args, { cwd: folder.path, input, encoding: 'utf8' });
   process.stderr.write(stderr);
   return status === 0 ? stdout : undefined;
@@ -93,7 +94,7 @@ async function waitFor(what, find) {
     if (found !== undefined) return found;
     await sleep(1_000);
   }
-  throw new Error(`Gave up waiting for ${what}. The servers' logs are in ${folder.path}/cluster.`);
+  throw new Error(`Gave up waiting for ${what}. The servers' logs are in ${folder.path}/.cluster.`);
 }
 
 async function startCluster() {
@@ -143,17 +144,29 @@ const { name } = evicted.metadata;
 const eviction = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name } };
 kubectl(`create --raw=/api/v1/namespaces/default/pods/${name}/eviction --filename=-`, JSON.stringify(eviction));
 evicted.child.kill('SIGTERM');
-assert.ok((await evicted.ended) > 128, 'SIGTERM interrupts the shard');
+assert.equal(await evicted.ended, 130, 'the shard handles SIGTERM, and stops in time');
 
 const replacement = await startShard(0);
 const retries = replacement.metadata.annotations['batch.kubernetes.io/job-index-failure-count'];
 assert.equal(retries, '0', "an eviction doesn't use up a retry");
 assert.deepEqual([await replacement.ended, await other.ended], [1, 1], 'both shards find the bug');
+const attempts = fs.globSync(`${results}/1/1/*.shard`).map((file) => JSON.parse(fs.readFileSync(file, 'utf8')));
+assert.deepEqual(
+  attempts.map(({ startedAt }) => startedAt),
+  [attempts[0].startedAt, attempts[0].startedAt],
+  'the replacement resumes the first attempt',
+);
 // The Job would never end if it retried a violation, because nothing starts the new pod.
 kubectl(`wait job/barksim-fuzz --for=jsonpath={.status.conditions[0].status}=True --timeout=${MAX_WAIT_SECONDS}s`);
 
 kubectl('patch job/barksim-merge --patch={"spec":{"suspend":false}}');
 const merge = await startPod('job-name=barksim-merge');
 assert.equal(await merge.ended, 1, 'the merge reports the bug');
+const report = spawnSync('node_modules/.bin/barksim', ['merge', '--json', 'results/1/1', 'results/1/2'], {
+  cwd: folder.path,
+  encoding: 'utf8',
+  maxBuffer: Infinity,
+});
+assert.equal(JSON.parse(report.stdout).missing, undefined, 'no results are missing');
 kubectl(`wait job/barksim-merge --for=condition=Failed --timeout=${MAX_WAIT_SECONDS}s`);
 folder.remove();

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { filesIn, workingDirectory, writeProject } from '../../../../testing/test-kit.ts';
-import { parsed, spawnBarksim, type Ended } from '../support/run-barksim.ts';
+import { barksim, parsed, spawnBarksim, type Ended } from '../support/run-barksim.ts';
 import { FAILING, readProjectFile, saveFailure, writeTinyProject } from '../support/tiny-project.ts';
 
 /** A scenario whose nodes print `blocked` and hang if they boot in the thread given by `BLOCKS`. */
@@ -86,6 +86,15 @@ describe.skipIf(process.platform === 'win32')('an interrupted campaign exits wit
     expect([ended.status, endedBy]).toEqual([130, 'interrupted']);
     expect(filesIn('barksim-failures')).toContain(path.basename(failures[0].file));
     expect(filesIn('barksim-failures').filter((name) => !name.endsWith('.json'))).toEqual([]);
+  });
+
+  it("after SIGTERM, once it has saved a shard's progress", async () => {
+    const args = ['fuzz', ...FAILING, '--seeds', '1000000000', '--shard', '1/2', '--out', 'a', '--workers', '1'];
+    const ended = await interrupt([...args, '--json'], 'SIGTERM', { after: 'Saved.' });
+    const { seedsRun, fingerprint } = parsed(ended);
+    expect(ended.status).toBe(130);
+    const missing = expect.arrayContaining([expect.stringContaining('shard 1/2 is unfinished')]);
+    expect(parsed(await barksim(['merge', 'a', '--json']))).toMatchObject({ seedsRun, fingerprint, missing });
   });
 
   it('even with --verify and a seed that never finishes', async () => {
