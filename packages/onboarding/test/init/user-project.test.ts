@@ -4,7 +4,7 @@ import path from 'node:path';
 import { withinProject } from '@barksim/project';
 import { expect, it } from 'vitest';
 import { findActionlint, lintWorkflow } from '../../../../testing/actionlint.mjs';
-import { skipEvenInCi, writeProject } from '../../../../testing/test-kit.ts';
+import { skipForMissing, writeProject } from '../../../../testing/test-kit.ts';
 import { signed, stateOf } from '../../src/init/project-files.ts';
 import { MONGO, POSTGRES } from '../../src/init/server-kinds.ts';
 import { examineProject, type UserProject } from '../../src/init/user-project.ts';
@@ -57,7 +57,7 @@ it('the workflow installs the servers, and stops at the first failure only on a 
 });
 
 it("actionlint accepts the generated workflow, the repository's own, and those in the docs", async (context) => {
-  const actionlint = findActionlint() ?? skipEvenInCi(context, 'actionlint', 'npm run install-test-tools');
+  const actionlint = findActionlint() ?? skipForMissing(context, 'actionlint', 'run `npm run install-test-tools`');
   const root = path.resolve(import.meta.dirname, '../../../..');
   const read = (...patterns: string[]): string[] =>
     fs.globSync(patterns, { cwd: root }).map((file) => fs.readFileSync(path.join(root, file), 'utf8'));
