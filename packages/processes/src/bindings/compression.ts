@@ -5,7 +5,7 @@
  * Assumes that `write` and `writeSync` take the same arguments, and that the only function passed to `init` is the
  * callback.
  */
-import { Gzip } from 'node:zlib';
+import zlib from 'node:zlib';
 import { findCurrentGuest } from '../guest/current-guest.ts';
 import { callBackLater } from '../guest/thread-pool.ts';
 import { binding } from '../node-internals/private-parts.ts';
@@ -55,13 +55,18 @@ function writingUnixHeaders({ writeSync }: Compressor): Method {
   const started = new WeakSet<Compressor>();
   return function (...args) {
     writeSync.apply(this, args);
-    if (started.has(this) || !(Reflect.get(this, owner) instanceof Gzip)) return;
+    if (started.has(this) || !(Reflect.get(this, owner) instanceof zlib.Gzip)) return;
     started.add(this);
     // The first write always outputs the whole header.
     const [output, offset] = args.slice(4) as [Buffer, number];
     output[offset + GZIP_SYSTEM_OFFSET] = UNIX;
   };
 }
+
+const { gzipSync } = zlib;
+
+/** Without options, `gzipSync` creates no `Gzip` object, so `writingUnixHeaders` wouldn't recognize its output. */
+export const GZIP_WITH_OPTIONS = { gzipSync: (data: zlib.InputType, options = {}): Buffer => gzipSync(data, options) };
 
 /** The prototype of each native compressor class, paired with its replacement methods. */
 export const SIMULATED_COMPRESSORS = Object.values(

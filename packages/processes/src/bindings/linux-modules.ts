@@ -12,7 +12,7 @@ import { copyInternalModule, internalBinding, internalModule } from './internal-
 
 export const IS_LINUX_X64: boolean = process.platform === 'linux' && process.arch === 'x64';
 
-const COPIED = /^(?:constants|os|(?:fs|path|internal\/fs)(?:\/.*)?|internal\/streams\/fast-utf8-stream)$/;
+const COPIED = /^(?:constants|os|(?:fs|path|internal\/fs)(?:\/.*)?|internal\/(?:tty|streams\/fast-utf8-stream))$/;
 
 /** The dependencies that tell a copy which platform it's on. */
 const DEPENDENCIES: Readonly<Record<string, () => object>> = {

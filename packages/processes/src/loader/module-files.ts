@@ -30,6 +30,7 @@ const PACKAGE_ERRORS: Readonly<Record<string, readonly [type: ErrorConstructor, 
   ERR_PACKAGE_IMPORT_NOT_DEFINED: [TypeError, 'it is not defined by "imports" in the nearest package.json'],
   ERR_INVALID_PACKAGE_TARGET: [Error, 'its target in "exports" or "imports" is invalid'],
   ERR_INVALID_PACKAGE_CONFIG: [Error, "the package's package.json is invalid"],
+  ERR_UNSUPPORTED_DIR_IMPORT: [Error, 'it is a directory'],
   ERR_INVALID_MODULE_SPECIFIER: [TypeError, 'it is not a valid module specifier'],
 };
 
@@ -180,6 +181,8 @@ export class ModuleFiles {
   }
 
   #findReal(request: string, importer: string, by: ResolvedBy): string | undefined {
+    // Windows would take this for a separator.
+    if (request.includes('\\')) return undefined;
     const { project, options } = this.#guest;
     // An importer on the simulated disk, such as `/tmp/a.js`, has no real directory to resolve from.
     const isReal = this.#found.has(importer) || project.isWritable(importer) || project.has(path.dirname(importer));

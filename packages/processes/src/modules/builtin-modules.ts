@@ -4,7 +4,6 @@ import https from 'node:https';
 import { isBuiltin } from 'node:module';
 import type net from 'node:net';
 import stream from 'node:stream';
-import tty from 'node:tty';
 import url from 'node:url';
 import util from 'node:util';
 import { createDgram } from '../bindings/dgram.ts';
@@ -199,11 +198,11 @@ function createTty({ Socket }: typeof net, { process }: Guest): object {
 
     // Color libraries call these two methods on the prototype.
     getColorDepth(env: object = process.env): number {
-      return tty.WriteStream.prototype.getColorDepth(env);
+      return linuxModule('internal/tty').getColorDepth(env);
     }
 
     hasColors(count: number | object = 16, env: object = process.env): boolean {
-      const { hasColors } = tty.WriteStream.prototype;
+      const { hasColors } = linuxModule('internal/tty');
       return typeof count === 'object' ? hasColors(count) : hasColors(count, env);
     }
   }

@@ -10,9 +10,10 @@ import { SourceMap } from 'node:module';
 import { performance } from 'node:perf_hooks';
 import process from 'node:process';
 import { promiseHooks } from 'node:v8';
+import zlib from 'node:zlib';
 import type { Realm } from '@barksim/sim-core';
 import { denySharedFunctions } from '../bindings/classified-bindings.ts';
-import { SIMULATED_COMPRESSORS } from '../bindings/compression.ts';
+import { GZIP_WITH_OPTIONS, SIMULATED_COMPRESSORS } from '../bindings/compression.ts';
 import { activeChannelPrototype, SIMULATED_SUBSCRIPTIONS } from '../bindings/diagnostics-channel.ts';
 import { fileBinding, SIMULATED_FILE_CALLS } from '../bindings/fs/file-binding.ts';
 import { SIMULATED_FILE_JOBS } from '../bindings/fs/file-jobs.ts';
@@ -130,7 +131,7 @@ export function collectReplacements(): Property[] {
     ...values.flatMap(([owner, members]) => valueProperties(owner, members)),
     ...LANGUAGE_CLOCKS,
     ...platformClocks(),
-    ...(IS_LINUX_X64 ? [] : errnoConversions()),
+    ...(IS_LINUX_X64 ? [] : [...errnoConversions(), ...valueProperties(zlib, GZIP_WITH_OPTIONS)]),
   ];
 }
 

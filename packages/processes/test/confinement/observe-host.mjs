@@ -88,6 +88,8 @@ const OBSERVATIONS = {
   exitCode: () => util.convertProcessSignalToExitCode('SIGUSR2'),
   parents: () => fs.readdirSync('.', { recursive: true, withFileTypes: true }).map(({ parentPath }) => parentPath),
   backslash: () => fs.readFileSync(String.raw`lib\common.cjs`),
+  backslashInModule: () => require(String.raw`./lib\common.cjs`),
+  colors: () => require('node:tty').WriteStream.prototype.getColorDepth(),
   flags() {
     const { O_APPEND, O_CREAT, O_WRONLY } = fs.constants;
     for (const flag of ['wx', 'a', 'as', O_APPEND | O_CREAT | O_WRONLY]) fs.writeFileSync('/tmp/a:b', 'x', { flag });
