@@ -361,6 +361,15 @@ it('a merge without a readable shard lists the failure files', async () => {
   for (const failureFile of files.values()) expect(() => merge('.')).toThrow(failureFile);
 });
 
+it('a merge finds the shards in subdirectories', async () => {
+  const file = await runShard({ number: 1, count: 1 });
+  const { seedsRun } = merge('.').result;
+  const nested = path.join(path.dirname(file), 'retry');
+  fs.mkdirSync(nested);
+  fs.renameSync(file, path.join(nested, path.basename(file)));
+  expect(merge('.').result.seedsRun).toBe(seedsRun);
+});
+
 it('a merge without shards is an error', () => {
   expect(() => merge('.')).toThrow(/^no shards in .*; expected the --out directory of `barksim fuzz --shard`$/);
 });

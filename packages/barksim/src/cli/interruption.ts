@@ -25,7 +25,8 @@ async function withSignalThread<T>(policy: SignalPolicy, work: Interruptible<T>)
   const interruption = new AbortController();
   const program = new URL('../../dist/cli/signal-thread.js', import.meta.url);
   // Drop NODE_OPTIONS, because preloading its modules would only waste time.
-  const thread = new Worker(program, { workerData: policy, execArgv: ['--expose-internals'], env: {} });
+  const env = { ...process.env, NODE_OPTIONS: '' };
+  const thread = new Worker(program, { workerData: policy, execArgv: ['--expose-internals'], env });
   const exited = new Promise((resolve) => thread.once('exit', resolve));
   await new Promise<void>((resolve) => {
     thread.on('message', (status: SignalStatus) => (status === 'listening' ? resolve() : interruption.abort()));

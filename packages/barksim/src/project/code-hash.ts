@@ -8,10 +8,11 @@ import { findUpwards } from '@barksim/project';
 import { ENGINE_VERSION } from '@barksim/sim-core';
 import { uncommittedChanges } from './commit.ts';
 
-/** Matches the names of failure files and their pages, shard files, code coverage, temporary files and logs. */
-const OUTPUT_NAME = /\.(?:seed-.+|explored.*)\.(?:json|html)$|\.(?:shard|lcov|unfinished|probe|log)$|^nohup\.out$/;
-/** Matches the start of a JSON or JUnit report, which can have any name. It's empty until its command has ended. */
-const REPORT = /^(?:$|\{"scenario":"[^"]*","(?:bug|error)":|<\?xml[^>]*>\s*<testsuites name="barksim")/;
+/** Matches the names of failure pages, shard files, code coverage, temporary files and logs. */
+const OUTPUT_NAME = /\.(?:seed-.+|explored.*)\.html$|\.(?:shard|lcov|unfinished|probe|log)$|^nohup\.out$/;
+/** Matches the start of a failure file, or of a JSON or JUnit report, which is empty until its command has ended. */
+const REPORT =
+  /^(?:$|\{\s*"format": ?"barksim-|\{"scenario":"[^"]*","(?:bug|error)":|<\?xml[^>]*>\s*<testsuites name="barksim")/;
 /** A larger file is identified by its size and its start. Its modification time would differ between machines. */
 const MAX_READ_BYTES = 16 << 20;
 

@@ -16,7 +16,7 @@ describe.each(['with', 'without'])('%s Git, the code hash', (git) => {
     if (git === 'with') execFileSync('git', ['init', '--quiet'], { cwd: at('app') });
   });
 
-  it.each(['app/config.json', 'app/lib/a.lua', 'app/.env', 'linked/a', 'lab/go.mod', 'api/b.js'])(
+  it.each(['app/users.seed-1.json', 'app/lib/a.lua', 'app/.env', 'linked/a', 'lab/go.mod', 'api/b.js'])(
     'covers %s',
     (file) => {
       const before = hashOf();
@@ -27,9 +27,10 @@ describe.each(['with', 'without'])('%s Git, the code hash', (git) => {
 
   it("leaves out installed packages, barksim's output, and what Git ignores", () => {
     const before = hashOf();
-    const output = ['out/a.shard', 'out/a.seed-1.small.json', 'out/a.seed-1.html', 'out/a.12ab.unfinished'];
+    const output = ['out/a.shard', 'out/a.seed-1.html', 'out/a.12ab.unfinished'];
     for (const file of ['node_modules/a/a.js', ...output, ...(git === 'with' ? ['tmp/a.js'] : [])])
       writeProject({ [`app/${file}`]: '2' });
+    writeProject({ 'app/out/a.seed-1.json': '{\n  "format": "barksim-failure"' });
     expect(hashOf()).toBe(before);
   });
 

@@ -32,11 +32,17 @@ export function readOutDirectories(directories: readonly string[]): Contents {
   return { shards, failureFiles: readEach(unlisted, readFailureFile, report), problems };
 }
 
+/** Includes the subdirectories, because an artifact's download can nest one shard's directory in another's. */
 function listFiles(directory: string): string[] {
   try {
-    const names = fs.readdirSync(directory).filter((name) => !name.endsWith(TEMPORARY_ENDING));
-    return names.sort().map((name) => path.join(directory, name));
+    const entries = fs.readdirSync(directory, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1));
+    return entries.flatMap((entry) => {
+      if (entry.name === 'node_modules' || entry.name.endsWith(TEMPORARY_ENDING)) return [];
+      const file = path.join(directory, entry.name);
+      return entry.isDirectory() ? listFiles(file) : file;
+    });
   } catch (error) {
+    if (error instanceof InputFileError) throw error;
     throw new InputFileError(`cannot read ${directory}: ${describeFileError(error)}; ${EXPECTED}`);
   }
 }
