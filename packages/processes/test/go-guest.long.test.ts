@@ -8,7 +8,8 @@ import { defineScenario, type Fault } from '@barksim/authoring';
 import { callFromEventLoop, runSeed, SECOND } from '@barksim/sim-core';
 import { needGo } from '../../../testing/need-go.ts';
 import { temporaryFolder } from '../../../testing/test-kit.ts';
-import { GO_HOST, wasmNode } from '../src/wasm/wasm-node.ts';
+import { GO_HOST, wasmNode, type WasmNode } from '../src/wasm/wasm-node.ts';
+import { createWasmProgram } from '../src/wasm/wasm-program.ts';
 
 beforeEach(needGo);
 
@@ -22,10 +23,12 @@ function compile(source: string): string {
   return path.join(cwd, 'guest.wasm');
 }
 
-async function run(file: string, seed = '1', faults: Fault[] = []) {
+const nodeOf = (file: string): WasmNode => wasmNode(file, { messageTypes: ['ping'] });
+const run = (file: string, seed?: string, faults?: Fault[]) => runNode(nodeOf(file), seed, faults);
+
+async function runNode(node: WasmNode, seed = '1', faults: Fault[] = []) {
   const notes: string[] = [];
-  const nodes = { n: wasmNode(file, { messageTypes: ['ping'] }) };
-  const scenario = defineScenario({ name: 'test/go', nodes, faults, duration: '3s' });
+  const scenario = defineScenario({ name: 'test/go', nodes: { n: node }, faults, duration: '3s' });
   const report = await callFromEventLoop(() =>
     runSeed(scenario, seed, { trace: ({ kind, data }) => kind === 'note' && notes.push(String(data)) }),
   );
@@ -83,6 +86,30 @@ it('receives messages, and keeps only what it synced across a power loss', async
     }) }`);
   const crash = { kind: 'crash', nodes: [0], at: SECOND, until: 2 * SECOND } as Fault;
   expect((await run(file, '1', [crash])).notes).toEqual([' []', '"n" [1]']);
+});
+
+it('has the same run without jump threading, including recovered panics and growing stacks', async () => {
+  const file = compile(`import ("barksim"; "encoding/json"; "fmt"; "math/rand"; "runtime"; "time")
+    func descend(depth int, pointer *int) (result any) {
+      defer func() { if problem := recover(); problem != nil { result = fmt.Sprint(depth, problem) } }()
+      if depth == 0 { time.Sleep(time.Millisecond); return *pointer }
+      return []any{descend(depth-1, pointer)}
+    }
+    func init() { barksim.Run(func(barksim.Node) {
+      for _, pointer := range []*int{new(7), nil, new(8), nil} {
+        go func() {
+          text, _ := json.Marshal(descend(rand.Intn(500), pointer))
+          runtime.GC()
+          fmt.Println(string(text))
+        }()
+      }
+    }) }`);
+  const { notes, fingerprint } = await run(file);
+  expect(notes).toHaveLength(4);
+  const module = new WebAssembly.Module(fs.readFileSync(file));
+  const group = { group: 'n', names: ['n'], peers: ['n'], messageTypes: ['ping'], options: null };
+  const createProgram = () => createWasmProgram({ ...group, module, env: {}, epochMicros: 0 });
+  expect(await runNode({ ...nodeOf(file), createProgram })).toMatchObject({ notes, fingerprint });
 });
 
 it("refuses a Go module that doesn't use barksim's package", () => {

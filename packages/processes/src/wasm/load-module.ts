@@ -1,6 +1,7 @@
 /** Compiles a WebAssembly module and validates its imports and exports. */
 import fs from 'node:fs';
 import { ContractError } from '@barksim/sim-core';
+import { threadJumps } from './jump-threading.ts';
 import { WASI } from './wasi.ts';
 
 const EXPORTS = [
@@ -16,18 +17,23 @@ const modules = new Map<string, { readonly changedMillis: number; readonly modul
 export function loadModule(file: string): WebAssembly.Module {
   const changedMillis = fs.statSync(file).mtimeMs;
   if (modules.get(file)?.changedMillis !== changedMillis) {
-    const module = compile(file);
+    const bytes = fs.readFileSync(file);
+    let module = compile(bytes, file);
     checkExports(module, file);
     checkImports(module, file);
     checkGoHost(module, file);
+    if (runsGoroutines(module)) {
+      threadJumps(bytes, module);
+      module = new WebAssembly.Module(bytes);
+    }
     modules.set(file, { changedMillis, module });
   }
   return modules.get(file)!.module;
 }
 
-function compile(file: string): WebAssembly.Module {
+function compile(bytes: Buffer<ArrayBuffer>, file: string): WebAssembly.Module {
   try {
-    return new WebAssembly.Module(fs.readFileSync(file));
+    return new WebAssembly.Module(bytes);
   } catch (error) {
     throw new ContractError(
       `cannot compile ${file}: expected a binary WebAssembly module; ${(error as Error).message}`,
