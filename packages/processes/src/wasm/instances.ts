@@ -6,6 +6,7 @@
  * globals in there. A module that can reseed its generators may ask for an image after `_initialize` instead, by
  * exporting its globals and two addresses. Only the service in `packages/servers/labs` does that.
  */
+import { ScenarioError } from '@barksim/sim-core';
 import { allowsImages, runsGoroutines } from './load-module.ts';
 import { findImport, type Caller } from './wasi.ts';
 
@@ -14,7 +15,7 @@ interface GuestExports {
   _initialize?(): void;
   inbox(size: number): number;
   step(): void;
-  /** Returns the address below which the memory never changes. */
+  /** Returns the address below which the memory never changes, or 0 if the module's Go runtime has changed too much. */
   variables_address?(): number;
   /** Returns the address of the program break, which is a pointer to the end of the memory in use. */
   break_address?(): number;
@@ -71,6 +72,8 @@ export class GuestInstance {
 
   takeImage(): Image {
     const start = this.exports.variables_address?.() ?? 0;
+    if (start === 0 && allowsImages(this.#module))
+      throw new ScenarioError("barksim doesn't support your Go release yet: set GOTOOLCHAIN=go1.27.0, and try again");
     const breakAddress = this.exports.break_address?.();
     const globals = this.#globals.map(({ value }) => value);
     const memoryBytes = this.exports.memory.buffer.byteLength;

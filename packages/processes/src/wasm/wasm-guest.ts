@@ -1,7 +1,7 @@
 /** An instance of a WebAssembly node's module. It lives from the time the node boots until it crashes. */
 import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import { SeededStreams, type Host, type Micros, type Probe, type TimerId } from '@barksim/sim-core';
+import { ScenarioError, SeededStreams, type Host, type Micros, type Probe, type TimerId } from '@barksim/sim-core';
 import { GuestInstance, type Image } from './instances.ts';
 import { allowsImages, runsGoroutines } from './load-module.ts';
 import { GuestError, readEffect, type Effect, type GuestEvent } from './protocol.ts';
@@ -156,6 +156,7 @@ export class WasmGuest implements Caller {
     try {
       return body();
     } catch (error) {
+      if (error instanceof ScenarioError) throw error;
       const printed = stripVTControlCharacters(this.#printed);
       const reason = explainTrap((error as Error).message, printed);
       this.#printed = printed.replace(

@@ -6,12 +6,11 @@ package main
 // See packages/processes/src/wasm/instances.ts.
 //
 // It uses private names of Go's runtime, but no struct layouts. If a release removes one that matters, either the
-// linker or checkRuntime notices.
+// linker or variablesAddress notices.
 
 import (
 	"encoding/json"
 	"reflect"
-	"runtime"
 	"sync"
 	"unsafe"
 
@@ -35,21 +34,23 @@ var endOfConstants byte
 //go:linkname programBreak runtime.bloc
 var programBreak uintptr
 
-//go:wasmexport variables_address
-func variablesAddress() unsafe.Pointer { return unsafe.Pointer(&endOfConstants) }
-
-//go:wasmexport break_address
-func breakAddress() unsafe.Pointer { return unsafe.Pointer(&programBreak) }
-
 // A variable with a value is stored before those without one.
 var withValue = 1
 
-// checkRuntime panics if one of the variables isn't the runtime's. The linker would silently create it, with no value.
-func checkRuntime() {
-	if programBreak == 0 || mainThread == 0 || uintptr(variablesAddress()) > uintptr(unsafe.Pointer(&withValue)) {
-		panic("barksim doesn't support " + runtime.Version() + " yet: set GOTOOLCHAIN=go1.27.0, and try again")
+// variablesAddress returns nil if one of the variables isn't the runtime's. The linker would silently create it, with
+// no value.
+//
+//go:wasmexport variables_address
+func variablesAddress() unsafe.Pointer {
+	address := unsafe.Pointer(&endOfConstants)
+	if programBreak == 0 || mainThread == 0 || uintptr(address) > uintptr(unsafe.Pointer(&withValue)) {
+		return nil
 	}
+	return address
 }
+
+//go:wasmexport break_address
+func breakAddress() unsafe.Pointer { return unsafe.Pointer(&programBreak) }
 
 // warmUp does the work that would otherwise follow each boot. Most of it fills the encoders' caches.
 func warmUp() {

@@ -31,6 +31,7 @@ var options struct {
 	SnapshotInterval  int   // In commands, or 0 for no snapshots.
 	SlackMillis       time.Duration
 	FaultsEndMillis   int64
+	IsLossless        bool     // Whether the faults only delay messages.
 	Methods           []string // The RPCs that have a message type of their own.
 }
 
@@ -45,7 +46,6 @@ type server interface {
 func _() server { return raft.Make(nil, 0, nil, nil) }
 
 func init() {
-	checkRuntime()
 	warmUp()
 	barksim.Run(serve)
 }

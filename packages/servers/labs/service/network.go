@@ -26,7 +26,7 @@ const (
 	// The message type for a method that isn't in options.Methods.
 	otherType = "rpc"
 
-	// By this time after the faults, every server has restarted and is serving.
+	// By this time after the faults, every server has restarted.
 	settleMillis  = 1000
 	foreverMillis = 3_600_000
 )
@@ -37,6 +37,7 @@ type network struct {
 
 	lock     sync.Mutex
 	service  reflect.Value            // Invalid until Make has returned.
+	early    []barksim.Message        // The requests that have arrived before that.
 	handlers map[string]reflect.Value // By method name.
 	calls    map[string]chan string   // The channel for each call's reply, by call id.
 }
@@ -58,8 +59,11 @@ func connect(peers []string) *network {
 // serve starts passing requests to the methods of service.
 func (n *network) serve(service any) {
 	n.lock.Lock()
-	defer n.lock.Unlock()
 	n.service = reflect.ValueOf(service)
+	n.lock.Unlock()
+	for _, message := range n.early {
+		n.receive(message)
+	}
 }
 
 // call returns false if no reply arrives in time. As in the lab, the handler can't start after that.
@@ -70,7 +74,7 @@ func (n *network) call(peer int, serviceMethod string, args, reply any) bool {
 	dampStorm(method)
 	waitMillis := options.CallTimeoutMillis
 	// Once no more messages are lost, a call waits for its handler however long that takes, as in the lab.
-	if elapsedMillis() > options.FaultsEndMillis+settleMillis {
+	if options.IsLossless || elapsedMillis() > options.FaultsEndMillis+settleMillis {
 		waitMillis = foreverMillis
 	}
 	deadline := elapsedMillis() + int64(waitMillis)
@@ -123,7 +127,9 @@ func (n *network) receive(message barksim.Message) {
 			delete(n.calls, id)
 			replies <- value
 		}
-	} else if n.service.IsValid() && !hasExpired(id) {
+	} else if !n.service.IsValid() {
+		n.early = append(n.early, message)
+	} else if !hasExpired(id) {
 		handler := n.findHandler(method)
 		args := reflect.New(handler.Type().In(1))
 		decode(value, args.Interface())

@@ -11,7 +11,6 @@ import (
 	"encoding/gob"
 	"fmt"
 	"reflect"
-	"slices"
 
 	"lab/barksim"
 )
@@ -37,11 +36,7 @@ type stateMachine struct {
 	fields   map[string][]int // The positions of ApplyMsg's fields, because looking them up by name is slow.
 
 	appliedAsLeader int
-	mayJump         bool // Whether the next command may follow a saved snapshot that we couldn't read.
 }
-
-// unknown stands for each command in a saved snapshot that we can't read.
-const unknown = "?"
 
 func newStateMachine(offset int) *stateMachine {
 	barksim.Expose("mistakes", mistakes{})
@@ -71,11 +66,6 @@ func (m *stateMachine) apply(rf server, message reflect.Value) {
 }
 
 func (m *stateMachine) execute(rf server, index int, command any) {
-	if m.mayJump && index > 0 {
-		m.mayJump = false
-		m.commands = slices.Repeat([]any{unknown}, index-1)
-		m.show(0)
-	}
 	last := len(m.commands)
 	promised, isOwn := m.promised[fmt.Sprint(command)]
 	if index < 1 && isOwn {
@@ -102,23 +92,26 @@ func (m *stateMachine) execute(rf server, index int, command any) {
 	text := fmt.Sprintf("applyCh delivers %#v at index %d after index %d", command, index, last)
 	// The lab's tester ignores a dummy entry at index 0, and only objects to repeats in its snapshot tests.
 	mayRepeat := allowsRepeats || options.SnapshotInterval == 0
-	if index > last || index > 0 && (!mayRepeat || !m.mayHave(index, command)) {
+	if index > last || index > 0 && (!mayRepeat || !reflect.DeepEqual(command, m.commands[index-1])) {
 		report(mistakes{Order: text})
 	} else if index > 0 {
 		barksim.Warn("a command is applied twice", text)
 	}
 }
 
-func (m *stateMachine) mayHave(index int, command any) bool {
-	return m.commands[index-1] == unknown || reflect.DeepEqual(command, m.commands[index-1])
-}
+// gobInteger follows the length of a gob message that holds an int.
+var gobInteger = []byte{4, 0}
 
-// recover loads the persister's snapshot. If the lab's tester never reads that, a solution can use any format.
+// recover loads the persister's snapshot. If the lab's tester never reads that, a solution may wrap it in its own data,
+// or deliver it on applyCh instead.
 func (m *stateMachine) recover(snapshot []byte) {
-	if m.restore(snapshot) {
-		return
-	}
-	if m.mayJump = !readsSavedSnapshot; !m.mayJump {
+	if !readsSavedSnapshot {
+		for start := range snapshot {
+			if bytes.HasPrefix(snapshot[start+1:], gobInteger) && m.restore(snapshot[start:]) {
+				return
+			}
+		}
+	} else if !m.restore(snapshot) {
 		text := "the persister has a snapshot of %d bytes that was never passed to Snapshot()"
 		report(mistakes{Snapshot: fmt.Sprintf(text, len(snapshot))})
 	}
@@ -161,7 +154,6 @@ func (m *stateMachine) restore(snapshot []byte) bool {
 		return false
 	}
 	m.commands = commands
-	m.mayJump = false
 	barksim.Expose("snapshotIndex", index)
 	m.show(0)
 	return true

@@ -8,9 +8,6 @@ import type { NodeId, WorldView } from '@barksim/sim-core';
 export const MISTAKES = ['order', 'snapshot'] as const;
 type Mistake = (typeof MISTAKES)[number];
 
-/** Stands for each command in a saved snapshot that is in the solution's own format. */
-export const UNKNOWN_COMMAND = '?';
-
 export interface Exposed {
   readonly raft?: RaftView;
   /** The commands in the state machine. A command such as `n2a-1500` ends with the millisecond of its `Start` call. */
@@ -42,11 +39,6 @@ export const sameCommands: Check = observer(
       afterEvent(node) {
         const { applied = [] } = exposedBy(view, node);
         for (const [at, command] of applied.entries()) {
-          if (command === UNKNOWN_COMMAND) {
-            if (first[at] !== undefined) continue;
-            const seen = `${view.nameOf(node)} skips index ${at + 1}, which no server has applied`;
-            return report.violation(AGREEMENT, 'a restarted server continues after its snapshot', seen, [node]);
-          }
           const earlier = (first[at] ??= { command, node, eventIndex: view.eventCount });
           if (earlier.command === command) continue;
           const seen =

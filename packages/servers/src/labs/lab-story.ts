@@ -2,7 +2,7 @@
 import type { RaftKitOptions } from '@barksim/authoring/raft';
 import type { WasmState } from '@barksim/processes/wasm';
 import type { NarratedEvent, Sentence } from '@barksim/sim-core';
-import { MISTAKES, UNKNOWN_COMMAND, type Exposed } from './lab-checks.ts';
+import { MISTAKES, type Exposed } from './lab-checks.ts';
 
 type State = WasmState<Exposed>;
 
@@ -23,9 +23,7 @@ function describeApplies({ node, hasBooted, before, after }: NarratedEvent<State
   const kinds = MISTAKES.filter((kind) => mistakes?.[kind] !== earlier.mistakes?.[kind]);
   const hasLoaded = snapshotIndex !== (earlier.snapshotIndex ?? 0);
   const known = hasLoaded ? snapshotIndex : (earlier.applied?.length ?? 0);
-  const commands = applied
-    .slice(known)
-    .flatMap((command, at) => (command === UNKNOWN_COMMAND ? [] : `"${command}" at index ${known + at + 1}`));
+  const commands = applied.slice(known).map((command, at) => `"${command}" at index ${known + at + 1}`);
   return [
     ...(hasLoaded ? [`${node} loads a snapshot up to index ${snapshotIndex}`] : []),
     ...(commands.length > 0 ? [`${node} applies ${commands.join(', ')}`] : []),

@@ -99,6 +99,18 @@ describe('a tiny program', () => {
     expect(violations[0]?.seen).toContain('seems deadlocked');
   });
 
+  it('is found to deadlock if servers call each other with their locks held', async () => {
+    const scenario = scenarioOf(checkOut(TINY), 'A', { env: { MISTAKE: 'calls-with-lock' } });
+    const seeds = Array.from({ length: 100 }, (_, seed) => String(seed));
+    let seen: string | undefined;
+    for (const seed of seeds) seen ??= (await run(scenario, seed)).violations[0]?.seen;
+    expect(seen).toContain('seems deadlocked');
+  });
+
+  it('gets a reply from a server that is still in Make', async () => {
+    expect((await runTiny('A', 'calls-early')).notes).toEqual(['true']);
+  });
+
   it('makes one write for each save, although its persister uses two methods', async () => {
     const writes: unknown[] = [];
     const scenario = scenarioOf(checkOut(TINY), 'A', { nodeCount: 1, env: { MISTAKE: 'saves-twice' } });
@@ -159,12 +171,12 @@ describe('a tiny program', () => {
     expect(await runTiny('A', 'prepares')).toMatchObject({ verdict: 'pass', notes: Array(3).fill('true <nil>') });
   });
 
-  it('may only save snapshots in its own format if the tester never reads them, as in 2021', async () => {
+  it('may only wrap a saved snapshot if the tester never reads them, as in 2021', async () => {
     const restart = async (tester: string, mistake = 'wraps-snapshot'): Promise<RunReport> => {
       const folder = checkOut(TINY);
       fs.writeFileSync(path.join(folder, 'src/raft/config.go'), `package raft\n${tester}`);
       const scenario = scenarioOf(folder, 'D', { env: { MISTAKE: mistake } });
-      const settings = { ...(await run(scenario)).plan.settings, snapshotInterval: 0 };
+      const settings = { ...(await run(scenario)).plan.settings, snapshotInterval: 1 };
       return run(scenario, '0', {
         settings,
         faults: [{ kind: 'crash', nodes: [0], at: 2 * SECOND, until: 3 * SECOND }],
@@ -172,8 +184,8 @@ describe('a tiny program', () => {
     };
     const oldTester = 'var _ = struct{ CondInstallSnapshot int }{}.CondInstallSnapshot';
     expect((await restart(oldTester)).violations).toEqual([]);
-    expect((await restart(oldTester, 'wraps-and-skips')).violations[0]?.seen).toContain('n1 skips index 2');
-    expect((await restart('')).violations[0]?.seen).toContain('the persister has a snapshot of 14 bytes');
+    expect((await restart(oldTester, 'wraps-and-skips')).violations[0]?.seen).toContain('at index 3 after index 1');
+    expect((await restart('')).violations[0]?.seen).toMatch(/the persister has a snapshot of \d+ bytes/);
   });
 
   it('can have a handler in an embedded type', async () => {
@@ -256,7 +268,7 @@ describe('a checkout', () => {
 
   it('can have the layout of 2025, whose tester owns the persister and listens for Ctrl-C', async () => {
     const folder = checkOut(
-      TINY.replace('"6.5840/labrpc"', '$&\n\t"6.5840/tester1"').replace('*Persister', '*tester.Persister'),
+      TINY.replace('"6.5840/labrpc"', '$&\n\t"6.5840/tester1"').replaceAll('*Persister', '*tester.Persister'),
     );
     const move = (from: string, to: string): void =>
       fs.renameSync(path.join(folder, 'src', from), path.join(folder, 'src', to));
@@ -282,6 +294,15 @@ describe('a checkout', () => {
 
   it('is refused with an explanation if it has no lab', () => {
     expect(() => scenarioOf(temporaryFolder('barksim-checkout-'), 'A')).toThrow('cannot find a Raft lab in');
+  });
+
+  it("isn't blamed if Go's runtime has renamed a variable", async () => {
+    const tools = temporaryFolder('barksim-go-');
+    const script = `#!/bin/sh\nsed s/runtime.bloc/runtime.gone/ | PATH='${process.env['PATH']}' go "$@"\n`;
+    fs.writeFileSync(path.join(tools, 'go'), script, { mode: 0o755 });
+    vi.stubEnv('PATH', `${tools}:${process.env['PATH']}`);
+    vi.stubEnv('BARKSIM_CACHE', temporaryFolder('barksim-cache-'));
+    await expect(run(scenarioOf(checkOut(TINY), 'A'))).rejects.toThrow("barksim doesn't support your Go release");
   });
 
   it.for([

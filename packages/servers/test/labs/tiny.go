@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"math/rand"
 	"os"
+	"strings"
 	"sync"
 	"time"
 
@@ -14,10 +15,11 @@ import (
 )
 
 type Raft struct {
-	mu      sync.Mutex
-	me      int
-	applyCh chan ApplyMsg
-	index   int
+	mu        sync.Mutex
+	me        int
+	applyCh   chan ApplyMsg
+	index     int
+	persister *Persister
 	counter
 }
 
@@ -56,12 +58,17 @@ func init() {
 }
 
 func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg, _ ...int) *Raft {
-	rf := &Raft{me: me, applyCh: applyCh}
+	rf := &Raft{me: me, applyCh: applyCh, persister: persister}
 	if persister.ReadSnapshot() != nil {
-		rf.index = map[string]int{"wraps-snapshot": 1, "wraps-and-skips": 5}[mistake]
+		rf.index = map[string]int{"wraps-snapshot": 1, "wraps-and-skips": 2}[mistake]
 	}
 	if mistake == "blocks" {
 		applyCh <- ApplyMsg{}
+	}
+	if mistake == "calls-early" && me == 0 {
+		go func() { fmt.Println(peers[1].Call("Raft.Echo", Fields{}, &Fields{})) }()
+	} else if mistake == "calls-early" {
+		time.Sleep(50 * time.Millisecond)
 	}
 	// A node that restarts is healthy.
 	if mistake == "deadlocks" && len(persister.ReadRaftState()) > 0 {
@@ -105,8 +112,9 @@ func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan 
 		case "skips-index":
 			applyCh <- ApplyMsg{CommandValid: true, CommandIndex: 2}
 		case "wraps-snapshot", "wraps-and-skips":
-			persister.Save([]byte("x"), []byte("its own format"))
-			applyCh <- ApplyMsg{CommandValid: true, Command: "n1a-99999", CommandIndex: rf.index + 1}
+			for index := rf.index + 1; index <= 3; index++ {
+				applyCh <- ApplyMsg{CommandValid: true, Command: "n1a-99999", CommandIndex: index}
+			}
 		case "only-applies", "never-accepts":
 			// The command's name says that it was started long after the faults.
 			for index := 1; index <= 10; index++ {
@@ -118,7 +126,7 @@ func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan 
 			}
 		case "calls-with-lock":
 			rf.mu.Lock()
-			peers[me].Call("Raft.Lock", Fields{}, &Fields{})
+			peers[(me+1)%len(peers)].Call("Raft.Lock", Fields{}, &Fields{})
 			rf.mu.Unlock()
 		case "compares-times":
 			start := time.Now()
@@ -192,4 +200,12 @@ func (rf *Raft) Start(command interface{}) (int, int, bool) {
 	return 1, 1, mistake == "always-accepts" || rf.me == 0 && mistake != "never-accepts"
 }
 
-func (rf *Raft) Snapshot(int, []byte) {}
+func (rf *Raft) Snapshot(index int, snapshot []byte) {
+	if index == 1 && strings.HasPrefix(mistake, "wraps") {
+		var wrapped bytes.Buffer
+		encoder := gob.NewEncoder(&wrapped)
+		encoder.Encode(index)
+		encoder.Encode(snapshot)
+		rf.persister.Save([]byte("x"), wrapped.Bytes())
+	}
+}
