@@ -71,9 +71,9 @@ export class GuestInstance {
   }
 
   takeImage(): Image {
-    const start = this.exports.variables_address?.() ?? 0;
-    if (start === 0 && allowsImages(this.#module))
+    if (this.exports.variables_address?.() === 0)
       throw new ScenarioError("barksim doesn't support your Go release yet: set GOTOOLCHAIN=go1.27.0, and try again");
+    const start = this.exports.variables_address?.() ?? 0;
     const breakAddress = this.exports.break_address?.();
     const globals = this.#globals.map(({ value }) => value);
     const memoryBytes = this.exports.memory.buffer.byteLength;

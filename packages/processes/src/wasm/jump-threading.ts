@@ -28,7 +28,7 @@ const F64_CONST = 0x44;
 const PREFIX = 0xfc;
 const NO_RESULT = 0x40;
 
-/** How many integers follow an opcode. Go only uses the others for SIMD, which is still experimental. */
+/** How many integers follow an opcode. An opcode that isn't listed ends the scan. Go only emits one for SIMD. */
 const OPERAND_COUNTS = listByOpcode([
   [0x00, 0x01, 0], // unreachable, nop
   [0x02, 0x04, 1], // block, loop, if
@@ -54,10 +54,10 @@ const PREFIXED_OPERAND_COUNTS = listByOpcode([
 const UNWINDERS = ['runtime.sigpanic', 'runtime.morestack', 'runtime.morestack_noctxt'];
 /** After a call, Go reloads its stack pointer, and then unwinds if the result says so. */
 const AFTER_CALL = [GLOBAL_GET, 0, LOCAL_SET, 1, BR_IF];
-/** This follows the constant with the target's number. */
+/** The bytes after `i32.const <target block>` in a jump. */
 const JUMP = [LOCAL_SET, 0, BR];
 
-/** The table at the start of a function. Its loop and blocks are named by the number of labels around them. */
+/** The table at the start of a function. Its loop and blocks are identified by their nesting depth. */
 interface Dispatch {
   readonly loop: number;
   readonly targets: readonly number[];
@@ -65,7 +65,7 @@ interface Dispatch {
   lastOpen: number;
 }
 
-/** Rewrites `bytes` in place. `module` is the result of compiling them, which proves that they are valid. */
+/** Rewrites `bytes` in place. They must come from Go's linker, and `module` is the result of compiling them. */
 export function threadJumps(bytes: Buffer, module: WebAssembly.Module): void {
   const unwinders = findUnwinders(module);
   const code = new Cursor(bytes.subarray(HEADER_BYTES)).findSection(CODE_SECTION)!;
@@ -171,7 +171,7 @@ class Cursor {
     for (let shift = 0; ; shift += 7) {
       const byte = this.readByte();
       value |= (byte & 0x7f) << shift;
-      if ((byte & 0x80) === 0) return value;
+      if ((byte & 0x80) === 0) return value >>> 0;
     }
   }
 

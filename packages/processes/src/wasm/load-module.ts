@@ -22,7 +22,7 @@ export function loadModule(file: string): WebAssembly.Module {
     checkExports(module, file);
     checkImports(module, file);
     checkGoHost(module, file);
-    if (runsGoroutines(module)) {
+    if (isFromGo(module)) {
       threadJumps(bytes, module);
       module = new WebAssembly.Module(bytes);
     }
@@ -75,11 +75,14 @@ export function allowsImages(module: WebAssembly.Module): boolean {
   return WebAssembly.Module.exports(module).some(({ name }) => name === 'break_address');
 }
 
+function isFromGo(module: WebAssembly.Module): boolean {
+  const producers = WebAssembly.Module.customSections(module, 'producers');
+  return producers.some((section) => Buffer.from(section).includes('Go cmd/compile'));
+}
+
 /** Without barksim's Go package, a module's goroutines and timers would silently never run. */
 function checkGoHost(module: WebAssembly.Module, file: string): void {
-  const producers = WebAssembly.Module.customSections(module, 'producers');
-  if (!producers.some((section) => Buffer.from(section).includes('Go cmd/compile'))) return;
-  if (runsGoroutines(module)) return;
+  if (!isFromGo(module) || runsGoroutines(module)) return;
   throw new ContractError(
     `${file} is a Go module that doesn't use barksim's Go package, so its goroutines would never run: ` +
       'import the package in node_modules/barksim/bundle/go, and call barksim.Run from an init function',

@@ -90,18 +90,20 @@ func dampStorm(method string) {
 	}
 }
 
+// isLockStuck is true while the watchdog has been waiting too long.
+var isLockStuck bool
+
 // newWatchdog returns a function that runs code which takes Raft's lock. While that takes too long, and not because of
 // us, it exposes where the goroutines are.
 func newWatchdog() func(takeLock func()) {
 	barksim.Expose("blockedAt", nil)
-	isLate := false
 	var timer *time.Timer
 	timer = time.AfterFunc(maxWait, func() {
 		if savesInProgress+interruptedLoops > 0 {
 			timer.Reset(maxWait)
 			return
 		}
-		isLate = true
+		isLockStuck = true
 		places := listWaits()
 		barksim.Expose("blockedAt", places)
 		text := "a goroutine may be waiting with Raft's lock held. They are at "
@@ -111,8 +113,8 @@ func newWatchdog() func(takeLock func()) {
 		timer.Reset(maxWait)
 		takeLock()
 		timer.Stop()
-		if isLate {
-			isLate = false
+		if isLockStuck {
+			isLockStuck = false
 			barksim.Expose("blockedAt", nil)
 		}
 	}

@@ -31,7 +31,6 @@ var options struct {
 	SnapshotInterval  int   // In commands, or 0 for no snapshots.
 	SlackMillis       time.Duration
 	FaultsEndMillis   int64
-	IsLossless        bool     // Whether the faults only delay messages.
 	Methods           []string // The RPCs that have a message type of their own.
 }
 
@@ -46,7 +45,9 @@ type server interface {
 func _() server { return raft.Make(nil, 0, nil, nil) }
 
 func init() {
-	warmUp()
+	if variablesAddress() != nil {
+		warmUp()
+	}
 	barksim.Run(serve)
 }
 

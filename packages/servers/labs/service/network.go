@@ -26,10 +26,20 @@ const (
 	// The message type for a method that isn't in options.Methods.
 	otherType = "rpc"
 
-	// By this time after the faults, every server has restarted.
-	settleMillis  = 1000
+	// By this time after the faults, every server has restarted and is serving.
+	settleMillis  = 1000 + int64(maxMakeTime/time.Millisecond)
 	foreverMillis = 3_600_000
+
+	// In place of a method, these ask whether a call's handler is still running, and confirm that it is.
+	probe        = "?"
+	confirmation = "!"
+	probeTimeout = 500 * time.Millisecond
 )
+
+type pendingCall struct {
+	reply        chan string
+	mayBeRunning bool // False while a probe is unanswered.
+}
 
 type network struct {
 	peers []string
@@ -37,13 +47,13 @@ type network struct {
 
 	lock     sync.Mutex
 	service  reflect.Value            // Invalid until Make has returned.
-	early    []barksim.Message        // The requests that have arrived before that.
 	handlers map[string]reflect.Value // By method name.
-	calls    map[string]chan string   // The channel for each call's reply, by call id.
+	calls    map[string]*pendingCall  // By call id.
+	running  []string                 // The ids of the calls that this server is handling.
 }
 
 func connect(peers []string) *network {
-	n := &network{peers: peers, handlers: map[string]reflect.Value{}, calls: map[string]chan string{}}
+	n := &network{peers: peers, handlers: map[string]reflect.Value{}, calls: map[string]*pendingCall{}}
 	for peer := range peers {
 		n.ends = append(n.ends, labrpc.BarksimEnd(peer))
 	}
@@ -59,11 +69,8 @@ func connect(peers []string) *network {
 // serve starts passing requests to the methods of service.
 func (n *network) serve(service any) {
 	n.lock.Lock()
+	defer n.lock.Unlock()
 	n.service = reflect.ValueOf(service)
-	n.lock.Unlock()
-	for _, message := range n.early {
-		n.receive(message)
-	}
 }
 
 // call returns false if no reply arrives in time. As in the lab, the handler can't start after that.
@@ -74,26 +81,35 @@ func (n *network) call(peer int, serviceMethod string, args, reply any) bool {
 	dampStorm(method)
 	waitMillis := options.CallTimeoutMillis
 	// Once no more messages are lost, a call waits for its handler however long that takes, as in the lab.
-	if options.IsLossless || elapsedMillis() > options.FaultsEndMillis+settleMillis {
+	if elapsedMillis() > options.FaultsEndMillis+settleMillis {
 		waitMillis = foreverMillis
 	}
 	deadline := elapsedMillis() + int64(waitMillis)
 	// A counter would start over after a restart, and match a reply from before it.
 	id := strconv.FormatUint(rand.Uint64(), 36) + "@" + strconv.FormatInt(deadline, 10)
-	replies := make(chan string, 1)
+	pending := &pendingCall{reply: make(chan string, 1), mayBeRunning: true}
 	n.lock.Lock()
-	n.calls[id] = replies
+	n.calls[id] = pending
 	n.lock.Unlock()
 	send(n.peers[peer], typeOf(method), method, id, request)
 
 	timeout := time.NewTimer(waitMillis * time.Millisecond)
 	defer timeout.Stop()
-	select {
-	case value := <-replies:
-		decode(value, reply)
-		return true
-	case <-timeout.C:
-		return false
+	for {
+		select {
+		case value := <-pending.reply:
+			decode(value, reply)
+			return true
+		case <-timeout.C:
+		}
+		// Giving up would end a deadlock between servers that call each other with their locks held. In the lab, it lasts
+		// for as long as they can reach each other.
+		if !isLockStuck || !pending.mayBeRunning {
+			return false
+		}
+		pending.mayBeRunning = false
+		send(n.peers[peer], otherType, probe, id, payload{})
+		timeout.Reset(probeTimeout)
 	}
 }
 
@@ -122,18 +138,30 @@ func (n *network) receive(message barksim.Message) {
 
 	n.lock.Lock()
 	defer n.lock.Unlock()
-	if method == "" {
-		if replies, isKnown := n.calls[id]; isKnown {
+	switch method {
+	case "":
+		if pending, isKnown := n.calls[id]; isKnown {
 			delete(n.calls, id)
-			replies <- value
+			pending.reply <- value
 		}
-	} else if !n.service.IsValid() {
-		n.early = append(n.early, message)
-	} else if !hasExpired(id) {
+	case probe:
+		if slices.Contains(n.running, id) {
+			send(message.From, otherType+replySuffix, confirmation, id, payload{})
+		}
+	case confirmation:
+		if pending, isKnown := n.calls[id]; isKnown {
+			pending.mayBeRunning = true
+		}
+	default:
+		if !n.service.IsValid() || hasExpired(id) {
+			return
+		}
+		n.running = append(n.running, id)
 		handler := n.findHandler(method)
 		args := reflect.New(handler.Type().In(1))
 		decode(value, args.Interface())
 		go n.handle(handler, args.Elem(), func(reply any) {
+			n.running = slices.DeleteFunc(n.running, func(each string) bool { return each == id })
 			send(message.From, typeOf(method)+replySuffix, "", id, encode(reply))
 		})
 	}

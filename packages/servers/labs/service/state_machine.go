@@ -36,6 +36,7 @@ type stateMachine struct {
 	fields   map[string][]int // The positions of ApplyMsg's fields, because looking them up by name is slow.
 
 	appliedAsLeader int
+	lacksSnapshot   bool // Whether the persister has a snapshot in which we can't find ours.
 }
 
 func newStateMachine(offset int) *stateMachine {
@@ -90,6 +91,9 @@ func (m *stateMachine) execute(rf server, index int, command any) {
 		return
 	}
 	text := fmt.Sprintf("applyCh delivers %#v at index %d after index %d", command, index, last)
+	if m.lacksSnapshot && last == 0 {
+		text += ". The saved snapshot doesn't contain the bytes from Snapshot(), so the service couldn't load it"
+	}
 	// The lab's tester ignores a dummy entry at index 0, and only objects to repeats in its snapshot tests.
 	mayRepeat := allowsRepeats || options.SnapshotInterval == 0
 	if index > last || index > 0 && (!mayRepeat || !reflect.DeepEqual(command, m.commands[index-1])) {
@@ -99,7 +103,7 @@ func (m *stateMachine) execute(rf server, index int, command any) {
 	}
 }
 
-// gobInteger follows the length of a gob message that holds an int.
+// gobInteger follows the length of a gob message that holds an int. It's the type's id, and a zero.
 var gobInteger = []byte{4, 0}
 
 // recover loads the persister's snapshot. If the lab's tester never reads that, a solution may wrap it in its own data,
@@ -111,6 +115,7 @@ func (m *stateMachine) recover(snapshot []byte) {
 				return
 			}
 		}
+		m.lacksSnapshot = true
 	} else if !m.restore(snapshot) {
 		text := "the persister has a snapshot of %d bytes that was never passed to Snapshot()"
 		report(mistakes{Snapshot: fmt.Sprintf(text, len(snapshot))})

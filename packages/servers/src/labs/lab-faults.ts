@@ -1,4 +1,4 @@
-/** The faults for a lab's Raft. About half of the runs get the Raft kit's usual mix, and half chase the leader. */
+/** The faults for a lab's Raft. Half of the runs get the Raft kit's usual mix, and the others chase the leader. */
 import { MILLISECOND, SECOND, type Micros } from '@barksim/authoring';
 import { simplifySettings, targetsOf, type FaultOptions, type Trigger } from '@barksim/authoring/protocols';
 import type { Fault, FaultKind, NodeId, RandomStream, WorldView } from '@barksim/sim-core';
@@ -11,7 +11,6 @@ export interface Settings {
   readonly pauseMillis: number;
   readonly snapshotInterval: number;
   readonly slackMillis: number;
-  readonly isLossless?: boolean;
 }
 
 interface LabFaultOptions {
@@ -31,7 +30,6 @@ const NETWORK_FAULTS: readonly FaultKind[] = [
   'pause',
 ];
 
-const LOSSLESS_PPM = 60_000;
 const CHASE_PPM = 500_000;
 /** The longest that a call waits in the lab. */
 const LONGEST_CALL_MILLIS = 7_000;
@@ -42,13 +40,6 @@ export function labFaults({ until, hasCrashes, hasFixedCount }: LabFaultOptions)
     until,
     budget: { limits: [], allows: keepsDeadlocks },
     draw(streams, settings) {
-      const lossless = streams.stream('faults/lossless');
-      if (lossless.chance(LOSSLESS_PPM))
-        return {
-          settings: { ...settings, isLossless: true },
-          faults: [drawLongDelays(lossless, until)],
-          isAlone: true,
-        };
       const random = streams.stream('faults/chase');
       if (!random.chance(CHASE_PPM)) return [];
       const nodes = Array.from({ length: settings.count }, (_, id) => id);
@@ -106,14 +97,6 @@ function drawChase(
       ...(restartPpm > 0 ? [{ ...common, ppm: restartPpm, fault: restart, lastsMicros: 1, isStacked: true }] : []),
     ];
   });
-}
-
-/**
- * Causes elections without losing a message. So calls never have to time out, which would end a deadlock between two
- * servers that call each other.
- */
-function drawLongDelays(random: RandomStream, until: Micros): Fault {
-  return { kind: 'reorder', ppm: 900_000, windowMicros: random.pick([300, 1_000, 3_000]) * MILLISECOND, at: 0, until };
 }
 
 /** Delays some messages throughout the run, so that they arrive out of order or in a later term. */

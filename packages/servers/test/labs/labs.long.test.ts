@@ -84,7 +84,6 @@ describe('a tiny program', () => {
     ['jumps', `busy loop at ${lineOf('goto again')}`],
     ['storms', 'RPC storm'],
     ['calls', 'Fields.hidden is never sent'],
-    ['calls-with-lock', 'GetState takes over 100 ms'],
   ] as const)('only gets a warning if it %s', async ([mistake, warning]) => {
     const { verdict, remarks } = await runTiny('A', mistake);
     expect(verdict).toBe('pass');
@@ -99,16 +98,15 @@ describe('a tiny program', () => {
     expect(violations[0]?.seen).toContain('seems deadlocked');
   });
 
-  it('is found to deadlock if servers call each other with their locks held', async () => {
+  it('stays deadlocked if servers call each other with their locks held, unless the calls are lost', async () => {
     const scenario = scenarioOf(checkOut(TINY), 'A', { env: { MISTAKE: 'calls-with-lock' } });
-    const seeds = Array.from({ length: 100 }, (_, seed) => String(seed));
-    let seen: string | undefined;
-    for (const seed of seeds) seen ??= (await run(scenario, seed)).violations[0]?.seen;
-    expect(seen).toContain('seems deadlocked');
-  });
-
-  it('gets a reply from a server that is still in Make', async () => {
-    expect((await runTiny('A', 'calls-early')).notes).toEqual(['true']);
+    const settings = { ...(await run(scenario)).plan.settings, callTimeoutMillis: 1_000 };
+    const { violations } = await run(scenario, '0', { settings, faults: [] });
+    expect(violations[0]?.seen).toContain('seems deadlocked');
+    const faults = [{ kind: 'partition', groups: [[0], [1], [2]], at: 0, until: 2 * SECOND }] as const;
+    const { verdict, remarks } = await run(scenario, '0', { settings, faults });
+    expect(verdict).toBe('pass');
+    expect(JSON.stringify(remarks)).toContain('GetState takes over 100 ms');
   });
 
   it('makes one write for each save, although its persister uses two methods', async () => {
@@ -185,6 +183,7 @@ describe('a tiny program', () => {
     const oldTester = 'var _ = struct{ CondInstallSnapshot int }{}.CondInstallSnapshot';
     expect((await restart(oldTester)).violations).toEqual([]);
     expect((await restart(oldTester, 'wraps-and-skips')).violations[0]?.seen).toContain('at index 3 after index 1');
+    expect((await restart(oldTester, 'wraps-in-json')).violations[0]?.seen).toContain("doesn't contain the bytes");
     expect((await restart('')).violations[0]?.seen).toMatch(/the persister has a snapshot of \d+ bytes/);
   });
 

@@ -4,6 +4,7 @@ package raft
 import (
 	"bytes"
 	"encoding/gob"
+	"encoding/json"
 	"fmt"
 	"math/rand"
 	"os"
@@ -60,15 +61,10 @@ func init() {
 func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg, _ ...int) *Raft {
 	rf := &Raft{me: me, applyCh: applyCh, persister: persister}
 	if persister.ReadSnapshot() != nil {
-		rf.index = map[string]int{"wraps-snapshot": 1, "wraps-and-skips": 2}[mistake]
+		rf.index = map[string]int{"wraps-snapshot": 1, "wraps-in-json": 1, "wraps-and-skips": 2}[mistake]
 	}
 	if mistake == "blocks" {
 		applyCh <- ApplyMsg{}
-	}
-	if mistake == "calls-early" && me == 0 {
-		go func() { fmt.Println(peers[1].Call("Raft.Echo", Fields{}, &Fields{})) }()
-	} else if mistake == "calls-early" {
-		time.Sleep(50 * time.Millisecond)
 	}
 	// A node that restarts is healthy.
 	if mistake == "deadlocks" && len(persister.ReadRaftState()) > 0 {
@@ -111,7 +107,7 @@ func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan 
 			fallthrough
 		case "skips-index":
 			applyCh <- ApplyMsg{CommandValid: true, CommandIndex: 2}
-		case "wraps-snapshot", "wraps-and-skips":
+		case "wraps-snapshot", "wraps-in-json", "wraps-and-skips":
 			for index := rf.index + 1; index <= 3; index++ {
 				applyCh <- ApplyMsg{CommandValid: true, Command: "n1a-99999", CommandIndex: index}
 			}
@@ -203,7 +199,10 @@ func (rf *Raft) Start(command interface{}) (int, int, bool) {
 func (rf *Raft) Snapshot(index int, snapshot []byte) {
 	if index == 1 && strings.HasPrefix(mistake, "wraps") {
 		var wrapped bytes.Buffer
-		encoder := gob.NewEncoder(&wrapped)
+		var encoder interface{ Encode(interface{}) error } = gob.NewEncoder(&wrapped)
+		if mistake == "wraps-in-json" {
+			encoder = json.NewEncoder(&wrapped)
+		}
 		encoder.Encode(index)
 		encoder.Encode(snapshot)
 		rf.persister.Save([]byte("x"), wrapped.Bytes())
