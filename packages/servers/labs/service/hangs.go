@@ -36,6 +36,9 @@ const (
 	maxWait     = 100 * time.Millisecond
 	maxMakeTime = 4 * time.Second
 	maxPlaces   = 6
+
+	// Go has to stop an infinite recursion before V8 does, because only Go can name the line.
+	maxStackBytes = 512 << 10
 )
 
 var (
@@ -145,7 +148,11 @@ func listWaits() []string {
 	for stack := range strings.SplitSeq(string(stacks), "\n\n") {
 		stack, _, _ = strings.Cut(stack, "\ncreated by")
 		if match := pattern.FindStringSubmatch(stack); match != nil {
-			place := fmt.Sprintf("%s (%s)", match[2], match[1])
+			reason := match[1]
+			if strings.Contains(stack, "labrpc.(*ClientEnd).Call(") {
+				reason = "Call"
+			}
+			place := fmt.Sprintf("%s (%s)", match[2], reason)
 			if !slices.Contains(places, place) {
 				places = append(places, place)
 			}

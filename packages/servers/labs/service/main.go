@@ -13,6 +13,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"reflect"
+	"runtime/debug"
 	"slices"
 	"strconv"
 	"time"
@@ -48,6 +49,7 @@ func init() {
 	if variablesAddress() != nil {
 		warmUp()
 	}
+	debug.SetMaxStack(maxStackBytes)
 	barksim.Run(serve)
 }
 

@@ -108,7 +108,7 @@ func (n *network) call(peer int, serviceMethod string, args, reply any) bool {
 			return false
 		}
 		pending.mayBeRunning = false
-		send(n.peers[peer], otherType, probe, id, payload{})
+		send(n.peers[peer], otherType, probe, id, remark("is "+method+" still running?"))
 		timeout.Reset(probeTimeout)
 	}
 }
@@ -146,7 +146,7 @@ func (n *network) receive(message barksim.Message) {
 		}
 	case probe:
 		if slices.Contains(n.running, id) {
-			send(message.From, otherType+replySuffix, confirmation, id, payload{})
+			send(message.From, otherType+replySuffix, confirmation, id, remark("the handler hasn't returned"))
 		}
 	case confirmation:
 		if pending, isKnown := n.calls[id]; isKnown {
@@ -201,6 +201,11 @@ func (n *network) handle(handler, args reflect.Value, respond func(reply any)) {
 	reply := reflect.New(handler.Type().In(2).Elem())
 	handler.Call([]reflect.Value{n.service, args, reply})
 	respond(reply.Interface())
+}
+
+// remark explains one of our own messages to whoever reads the report.
+func remark(text string) payload {
+	return payload{fields: `"barksim":"` + text + `",`}
 }
 
 // send sends a call to method, or a reply if method is empty.

@@ -163,10 +163,11 @@ function checkRecovery(
 }
 
 function findDeadlock(servers: readonly Server[]): string | undefined {
-  const blocked = servers.find(({ state }) => Array.isArray(state?.exposed.blockedAt));
-  const places = blocked?.state.exposed.blockedAt!.join(', ');
-  return (
-    blocked &&
-    `${blocked.name} seems deadlocked, because its lock is never released. Goroutines are blocked at ${places}`
-  );
+  const [first, ...others] = servers.filter(({ state }) => Array.isArray(state?.exposed.blockedAt));
+  if (first === undefined) return undefined;
+  const places = first.state.exposed.blockedAt!.join(', ');
+  const seen = `${first.name} seems deadlocked, because its lock is never released. Goroutines are blocked at ${places}`;
+  return others.length === 0
+    ? seen
+    : `${seen}. The lock is also stuck on ${others.map(({ name }) => name).join(' and ')}`;
 }

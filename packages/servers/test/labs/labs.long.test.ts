@@ -54,6 +54,7 @@ describe('a tiny program', () => {
   it.for([
     ['A', 'all-lead', 'raft/election-safety', /n1.* n2|n2.* n1/],
     ['A', 'panics', 'node/no-exception', `panics at 6.5840/${lineOf('_ = peers')}: runtime error: index out of range`],
+    ['A', 'recurses', 'node/no-exception', new RegExp(`at 6.5840/${lineOf('recurse(depth int')}.*: stack overflow`)],
     ['A', 'deadlocks', 'the servers agree on a leader after the faults', `${lineOf('<-make').slice(5)} (chan receive)`],
     ['A', 'misspells', 'node/no-exception', `${lineOf('"Raft.Eco"')}: Raft has no RPC handler "Eco"`],
     ['A', 'misspells-service', 'node/no-exception', 'unknown RPC "raft.Echo"'],
@@ -102,7 +103,7 @@ describe('a tiny program', () => {
     const scenario = scenarioOf(checkOut(TINY), 'A', { env: { MISTAKE: 'calls-with-lock' } });
     const settings = { ...(await run(scenario)).plan.settings, callTimeoutMillis: 1_000 };
     const { violations } = await run(scenario, '0', { settings, faults: [] });
-    expect(violations[0]?.seen).toContain('seems deadlocked');
+    expect(violations[0]?.seen).toMatch(/n1 seems deadlocked.* raft.go:\d+ \(Call\).* also stuck on n2 and n3/);
     const faults = [{ kind: 'partition', groups: [[0], [1], [2]], at: 0, until: 2 * SECOND }] as const;
     const { verdict, remarks } = await run(scenario, '0', { settings, faults });
     expect(verdict).toBe('pass');

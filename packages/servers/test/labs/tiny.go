@@ -75,6 +75,8 @@ func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan 
 		switch mistake {
 		case "panics":
 			_ = peers[len(peers)]
+		case "recurses":
+			rf.recurse(0)
 		case "deadlocks":
 			persister.Save([]byte("x"), []byte("x"))
 			rf.mu.Lock()
@@ -163,6 +165,8 @@ func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan 
 	}()
 	return rf
 }
+
+func (rf *Raft) recurse(depth int) int { return 1 + rf.recurse(depth+1) }
 
 func (rf *Raft) Echo(args Fields, reply *Fields) {
 	*reply = args
