@@ -166,8 +166,10 @@ function findDeadlock(servers: readonly Server[]): string | undefined {
   const [first, ...others] = servers.filter(({ state }) => Array.isArray(state?.exposed.blockedAt));
   if (first === undefined) return undefined;
   const places = first.state.exposed.blockedAt!.join(', ');
-  const seen = `${first.name} seems deadlocked, because its lock is never released. Goroutines are blocked at ${places}`;
-  return others.length === 0
-    ? seen
-    : `${seen}. The lock is also stuck on ${others.map(({ name }) => name).join(' and ')}`;
+  const sentences = [
+    `${first.name} seems deadlocked, because its lock is never released`,
+    `Goroutines are blocked at ${places}`,
+  ];
+  if (others.length > 0) sentences.push(`The lock is also stuck on ${others.map(({ name }) => name).join(' and ')}`);
+  return sentences.join('. ');
 }
