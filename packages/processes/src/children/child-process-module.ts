@@ -5,6 +5,7 @@
 import real from 'node:child_process';
 import { posix as path } from 'node:path';
 import { copyInternalModule, internalModule } from '../bindings/internal-modules.ts';
+import { linuxModule } from '../bindings/linux-modules.ts';
 import { imitate } from '../confinement/imitate.ts';
 import { notSimulated } from '../errors/not-simulated.ts';
 import { networkError } from '../errors/system-error.ts';
@@ -12,7 +13,6 @@ import type { Guest } from '../guest/guest.ts';
 import { checkSignal } from '../guest/ipc/signals.ts';
 import { ChildProcess, type SpawnOptions } from './child-process.ts';
 import { findNodeCommand } from './command-line.ts';
-import { linuxModule } from '../bindings/linux-modules.ts';
 
 export function createChildProcess(guest: Guest): object {
   // Each process gets its own subclass, because programs patch it.

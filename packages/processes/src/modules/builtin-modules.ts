@@ -12,6 +12,7 @@ import { createDomainModule } from '../bindings/domain.ts';
 import { createHttp } from '../bindings/http.ts';
 import { createHttp2 } from '../bindings/http2/http2.ts';
 import { createHttps } from '../bindings/https.ts';
+import { linuxModule } from '../bindings/linux-modules.ts';
 import { createNet } from '../bindings/net.ts';
 import { createTls } from '../bindings/tls.ts';
 import { createChildProcess } from '../children/child-process-module.ts';
@@ -28,6 +29,7 @@ import {
 } from '../confinement/modules.ts';
 import { checkType } from '../errors/argument-errors.ts';
 import { notSimulated } from '../errors/not-simulated.ts';
+import { ERROR_LOOKUPS } from '../errors/system-error.ts';
 import { getCallSites } from '../globals/stack-traces.ts';
 import { TIMER_FUNCTIONS } from '../globals/timer-functions.ts';
 import type { GuestOptions } from '../guest/guest-options.ts';
@@ -46,8 +48,6 @@ import { createPerfHooks } from './perf-hooks.ts';
 import { defineUndiciClasses } from './undici.ts';
 import { createV8 } from './v8.ts';
 import { createVm } from './vm.ts';
-import { linuxModule } from '../bindings/linux-modules.ts';
-import { ERROR_LOOKUPS } from '../errors/system-error.ts';
 
 const INSIDE_MODULE = 'barksim/inside';
 const SIMULATOR = 'barksim';

@@ -1,9 +1,9 @@
 /** `node:os`, which describes a small Linux machine. */
 import os from 'node:os';
+import { linuxModule } from '../bindings/linux-modules.ts';
 import type { Guest } from '../guest/guest.ts';
 import { USER_ID } from '../guest/process/process-credentials.ts';
 import { WORKING_DIRECTORY } from '../guest/project.ts';
-import { linuxModule } from '../bindings/linux-modules.ts';
 
 const GIGABYTE = 2 ** 30;
 

@@ -20,9 +20,12 @@ import { SIMULATED_FILE_JOBS } from '../bindings/fs/file-jobs.ts';
 import { SIMULATED_WATCH, watchPrototype } from '../bindings/fs/file-watching.ts';
 import { parserList, SIMULATED_PARSER_LIST } from '../bindings/http-parsers.ts';
 import { SimulatedResponse } from '../bindings/http.ts';
+import { internalModule } from '../bindings/internal-modules.ts';
+import { IS_LINUX_X64, linuxModule } from '../bindings/linux-modules.ts';
 import { nameBinding, SIMULATED_NAME_CALLS } from '../bindings/name-binding.ts';
 import { endCounting, hasMarks, startCounting, textWithoutCounters } from '../code-coverage/counting.ts';
 import { notSimulated } from '../errors/not-simulated.ts';
+import { toLinuxErrno } from '../errors/system-error.ts';
 import { combineSignals } from '../globals/combined-signals.ts';
 import { DECORATOR_HELPERS } from '../globals/decorators.ts';
 import { cloneInPlace, streamBlob } from '../globals/event-loop-work.ts';
@@ -53,9 +56,6 @@ import { MessageChannel, MessagePort } from '../threads/message-port.ts';
 import { DEFINING_FUNCTIONS } from './defining-functions.ts';
 import { denyGlobals } from './denied-globals.ts';
 import { endDiagnosis, startDiagnosis } from './suspects.ts';
-import { internalModule } from '../bindings/internal-modules.ts';
-import { IS_LINUX_X64, linuxModule } from '../bindings/linux-modules.ts';
-import { toLinuxErrno } from '../errors/system-error.ts';
 
 const realQueueMicrotask = queueMicrotask;
 

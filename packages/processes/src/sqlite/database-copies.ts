@@ -1,5 +1,6 @@
 /** Lets a process query copies of another machine's SQLite databases without affecting that machine's programs. */
 import { DiskError } from '@barksim/sim-core';
+import { fs } from '../bindings/linux-modules.ts';
 import { fileOfInode, findFileInode, TABLE_CELL, type Table } from '../files/volume-format.ts';
 import type { SqliteValue } from '../guest/guest-listener.ts';
 import type { GuestMachine } from '../guest/guest-machine.ts';
@@ -8,7 +9,6 @@ import type { Project } from '../guest/project.ts';
 import { OPEN_READWRITE } from './codes.ts';
 import { Connection, listInMemory } from './connection.ts';
 import { toRowObject } from './statement.ts';
-import { fs } from '../bindings/linux-modules.ts';
 
 export interface DatabaseCopy {
   /** The database's path, or `memory` for an in-memory database. */

@@ -9,13 +9,13 @@
  */
 import path from 'node:path/posix';
 import { BLOCK_BYTES } from '@barksim/sim-core/internal';
+import { fs } from '../bindings/linux-modules.ts';
 import { fillWithRandomBytes } from '../globals/randomness.ts';
 import { wallMillis } from '../globals/virtual-date.ts';
 import { currentGuest } from '../guest/current-guest.ts';
 import * as code from './codes.ts';
 import { FileLocks } from './file-locks.ts';
 import type { Pointer, Signature, SqliteWasm } from './sqlite-wasm.ts';
-import { fs } from '../bindings/linux-modules.ts';
 
 const MAX_PATH_BYTES = 512;
 /** The Unix epoch as a Julian day, in milliseconds. */

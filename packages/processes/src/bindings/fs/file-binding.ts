@@ -13,8 +13,8 @@ import type { Guest } from '../../guest/guest.ts';
 import { ProcessEnded } from '../../guest/process-ended.ts';
 import { binding } from '../../node-internals/private-parts.ts';
 import { isPath } from '../../paths/paths.ts';
-import { SystemCalls, systemCallsOf } from './system-calls.ts';
 import { fs } from '../linux-modules.ts';
+import { SystemCalls, systemCallsOf } from './system-calls.ts';
 
 type Call = (...args: any[]) => unknown;
 type CallBack = (error: unknown, result?: unknown) => void;

@@ -7,8 +7,8 @@
 import type { FileHandle } from 'node:fs/promises';
 import { notSimulated } from '../../errors/not-simulated.ts';
 import { currentGuest } from '../../guest/current-guest.ts';
-import { fileBinding, findFileOwner, finishReadFile, type ReadFileContext } from './file-binding.ts';
 import { fs } from '../linux-modules.ts';
+import { fileBinding, findFileOwner, finishReadFile, type ReadFileContext } from './file-binding.ts';
 
 type AnyFunction = (...args: any[]) => any;
 

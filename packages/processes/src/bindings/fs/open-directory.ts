@@ -2,8 +2,8 @@
 import type { Dir, Dirent, PathLike } from 'node:fs';
 import { encodeName } from '../../bytes.ts';
 import { textOf } from '../../paths/paths.ts';
-import { ENTRY_TYPES } from './system-calls.ts';
 import { fs } from '../linux-modules.ts';
+import { ENTRY_TYPES } from './system-calls.ts';
 
 type Callback = (error: Error | null, result?: unknown) => void;
 

@@ -4,9 +4,9 @@
  */
 import fs from 'node:fs';
 import { promisify } from 'node:util';
+import { errnoOf } from '../../errors/system-error.ts';
 import { StreamHandle } from '../handles/stream-handle.ts';
 import type { Http2StreamHandle } from './http2-stream-handle.ts';
-import { errnoOf } from '../../errors/system-error.ts';
 
 const CHUNK_BYTES = 65_536;
 

@@ -1,9 +1,9 @@
 /** Signals between processes on the same machine. */
 import { codedError } from '../../errors/argument-errors.ts';
 import { notSimulated } from '../../errors/not-simulated.ts';
+import { OS_CONSTANTS } from '../../node-internals/linux-constants.ts';
 import type { Guest } from '../guest.ts';
 import { ProcessEnded } from '../process-ended.ts';
-import { OS_CONSTANTS } from '../../node-internals/linux-constants.ts';
 
 /** Signal names, indexed by number. Of two names for one signal, the first is the usual one. */
 const SIGNALS = ['SIG0'];

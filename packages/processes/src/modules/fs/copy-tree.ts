@@ -2,11 +2,11 @@
 import type { CopyOptions, Stats } from 'node:fs';
 import path from 'node:path/posix';
 import { runInThreadPool } from '../../bindings/fs/file-binding.ts';
+import { fs } from '../../bindings/linux-modules.ts';
 import { checkType, codedError } from '../../errors/argument-errors.ts';
 import { fileError } from '../../errors/system-error.ts';
 import type { Guest } from '../../guest/guest.ts';
 import { textOf } from '../../paths/paths.ts';
-import { fs } from '../../bindings/linux-modules.ts';
 
 type Options = CopyOptions;
 

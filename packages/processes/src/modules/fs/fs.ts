@@ -8,13 +8,13 @@ import { runInThreadPool } from '../../bindings/fs/file-binding.ts';
 import { functionsWithJobs } from '../../bindings/fs/file-jobs.ts';
 import { openDirectory } from '../../bindings/fs/open-directory.ts';
 import { systemCallsOf } from '../../bindings/fs/system-calls.ts';
+import { fs } from '../../bindings/linux-modules.ts';
 import { imitateMembers } from '../../confinement/imitate.ts';
 import { copyModule, denyMembers } from '../../confinement/modules.ts';
 import type { Guest } from '../../guest/guest.ts';
 import { isPath } from '../../paths/paths.ts';
 import { copyTree, copyTreeLater } from './copy-tree.ts';
 import { createStatWatching } from './status-watching.ts';
-import { fs } from '../../bindings/linux-modules.ts';
 
 export function createFs(guest: Guest): typeof fs {
   const opendir = (name: PathLike, options?: object): Promise<Dir> =>

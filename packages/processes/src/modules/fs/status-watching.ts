@@ -3,10 +3,10 @@ import { EventEmitter } from 'node:events';
 import type { BigIntStats, PathLike, Stats } from 'node:fs';
 import path from 'node:path/posix';
 import process from 'node:process';
+import { fs } from '../../bindings/linux-modules.ts';
 import type { Timeout } from '../../guest/guest-timers.ts';
 import type { Guest } from '../../guest/guest.ts';
 import { isPath, textOf } from '../../paths/paths.ts';
-import { fs } from '../../bindings/linux-modules.ts';
 
 type Status = Stats | BigIntStats;
 type Listener = (current: Status, previous: Status) => void;
