@@ -188,9 +188,24 @@ const FORMAT: FileFormat = {
 const EXTENSION = '.shard';
 
 /** Returns the start of the file names that all attempts at this shard share. */
-function prefixOf({ shard, campaign: { scenario, seeds, options }, commit, code, settings }: ShardIdentity): string {
-  const name = safeFileName(`${scenario.replaceAll('/', '-')}.${shard.number}-of-${shard.count}`);
-  return `${name}.${shortHash(JSON.stringify([scenario, seeds, options, commit, code, settings]))}.`;
+function prefixOf(identity: ShardIdentity): string {
+  const { campaign, commit, code, settings } = identity;
+  const { scenario, seeds, options } = campaign;
+  return `${nameOf(identity)}.${shortHash(JSON.stringify([scenario, seeds, options, commit, code, settings]))}.`;
+}
+
+function nameOf({ shard, campaign }: ShardIdentity): string {
+  return safeFileName(`${campaign.scenario.replaceAll('/', '-')}.${shard.number}-of-${shard.count}`);
+}
+
+function listShardFiles(directory: string): string[] {
+  return fs.existsSync(directory) ? fs.readdirSync(directory).filter(isShardFile).sort() : [];
+}
+
+/** Whether the directory has results for this shard number from other code, seeds or options. */
+export function hasOutdatedAttempt(directory: string, identity: ShardIdentity): boolean {
+  const sameShard = listShardFiles(directory).filter((name) => name.startsWith(`${nameOf(identity)}.`));
+  return sameShard.some((name) => !name.startsWith(prefixOf(identity)));
 }
 
 /** Returns the path for a new attempt's file. */
@@ -215,8 +230,7 @@ export function findFurthestAttempt(
   identity: ShardIdentity,
   onUnreadable: (problem: string) => void,
 ): ShardResult | undefined {
-  const names = fs.existsSync(directory) ? fs.readdirSync(directory).sort() : [];
-  const own = names.filter((name) => name.startsWith(prefixOf(identity)) && isShardFile(name));
+  const own = listShardFiles(directory).filter((name) => name.startsWith(prefixOf(identity)));
   const files = own.map((name) => path.join(directory, name));
   const attempts = [...readEach(files, readShardFile, onUnreadable).values()];
   if (attempts.some(({ campaign }) => haveDifferentRuns(campaign, identity.campaign)))

@@ -192,6 +192,8 @@ async function fuzz(context: CommandContext, plan: FuzzPlan): Promise<ExitStatus
   try {
     // Shards skip the saved failures, because every shard would report the same ones.
     if (!plan.isPartial && args.bug === undefined) saved = await checkSavedFailures(context, plan, args['seed-time']);
+    // `merge` only reads the shard's directory.
+    if (store !== undefined) for (const { failure } of saved) if (failure) saveFailure(terminal, plan.out, failure);
     result = await runPlan(plan, files, early, store);
     if (result.broken?.isUsageError === true) throw usageErrorOf(plan, result.broken);
   } catch (error) {
@@ -410,6 +412,8 @@ async function openShard({ project }: CommandContext, plan: FuzzPlan): Promise<S
   const seedsRun = store.earlier?.result.seedsRun;
   if (seedsRun !== undefined)
     printProblem(terminal, `resuming the shard in ${plan.out} after ${counted(seedsRun, 'seed')}`);
+  if (store.startsOver)
+    printProblem(terminal, `the shard in ${plan.out} starts over, because its code, seeds or options have changed`);
   return store;
 }
 

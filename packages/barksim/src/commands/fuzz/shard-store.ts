@@ -1,6 +1,7 @@
 /** Saves a shard's progress in its `--out` directory, and finds the progress of earlier attempts there. */
 import {
   findFurthestAttempt,
+  hasOutdatedAttempt,
   newShardFile,
   writeShardFile,
   type Checkpoint,
@@ -21,6 +22,8 @@ interface Destination {
 
 export class ShardStore implements CheckpointStore {
   readonly earlier: ShardResult | undefined;
+  /** Whether it can't resume, although it has run before with other code, seeds or options. */
+  readonly startsOver: boolean;
   /** The failure files of all attempts, by `keyOfFailure`. The campaign adds to them. */
   readonly files: Map<string, string>;
   /** False if the latest checkpoint couldn't be written. */
@@ -34,6 +37,7 @@ export class ShardStore implements CheckpointStore {
     this.earlier = findFurthestAttempt(destination.out, identity, (problem) =>
       printProblem(destination.terminal, `${problem}. Skipping it, but \`merge\` won't pass until you delete it`),
     );
+    this.startsOver = this.earlier === undefined && hasOutdatedAttempt(destination.out, identity);
     this.files = new Map(this.earlier?.files);
     this.#destination = destination;
     this.#identity = identity;

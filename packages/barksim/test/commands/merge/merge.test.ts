@@ -67,7 +67,7 @@ it('a shard resumes with the same command, but not after its code or options cha
   expect((await barksim([...command, '--bail'])).stderr).not.toContain('resuming');
   expect((await barksim(['merge', 'a'])).stdout).toContain('differs from a newer campaign in --bail');
   writeProject({ 'src/store.ts': 'export {};' });
-  expect((await barksim(command)).stderr).not.toContain('resuming');
+  expect((await barksim(command)).stderr).toMatch(/^barksim: the shard in a starts over/);
 });
 
 it('--shard 1/1 checks what an unsharded campaign checks', SLOW, async () => {
@@ -83,6 +83,22 @@ it('--shard 1/1 checks what an unsharded campaign checks', SLOW, async () => {
   expect([shard.status, parsed(shard).gaps]).toEqual([4, parsed(whole).gaps]);
   await fuzz('failing');
   expect(parsed(await fuzz('failing', '--shard', '1/1', '--out', 'b')).saved).toHaveLength(1);
+});
+
+it('reports a saved failure that still fails, although the seeds of its shard pass', SLOW, async () => {
+  const scenario = `
+    import { always, defineScenario, program } from 'barksim';
+    const start = (node) => (node.after(1000, 'tick'), { isUnlucky: node.random.int(0, 3) === 0 });
+    const nodes = { n: program({ start, timers: { tick() {} } }) };
+    const checks = [always('is lucky', ({ n }) => !n.state.isUnlucky)];
+    export default defineScenario({ name: 'rare', nodes, faults: [], duration: '1s', checks });`;
+  writeProject({ 'rare.sim.mjs': scenario });
+  const fuzz = (...more: string[]) => barksim(['fuzz', 'rare', '--json', '--seeds', ...more]);
+  const failing = parsed(await fuzz('20')).failures.map(({ seed }: { seed: string }) => seed);
+  const seed = [...'0123456789'].find((each) => !failing.includes(each));
+  const shard = await fuzz(`${seed}..${seed}`, '--shard', '1/1', '--out', 'a');
+  expect([shard.status, parsed(shard).failures]).toEqual([1, []]);
+  expect(await barksim(['merge', 'a'])).toMatchObject({ status: 1, stdout: expect.stringContaining('is lucky') });
 });
 
 it('shards of program files only resume and add up with the same arguments, which stay private', SLOW, async () => {
