@@ -95,7 +95,7 @@ it('reports a saved failure that still fails, although the seeds of its shard pa
   writeProject({ 'rare.sim.mjs': scenario });
   const fuzz = (...more: string[]) => barksim(['fuzz', 'rare', '--json', '--seeds', ...more]);
   const failing = parsed(await fuzz('20')).failures.map(({ seed }: { seed: string }) => seed);
-  const seed = [...'0123456789'].find((each) => !failing.includes(each));
+  const seed = Array.from({ length: 20 }, (_, each) => String(each)).find((each) => !failing.includes(each));
   const shard = await fuzz(`${seed}..${seed}`, '--shard', '1/1', '--out', 'a');
   expect([shard.status, parsed(shard).failures]).toEqual([1, []]);
   expect(await barksim(['merge', 'a'])).toMatchObject({ status: 1, stdout: expect.stringContaining('is lucky') });
