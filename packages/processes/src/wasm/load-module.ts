@@ -17,22 +17,21 @@ const modules = new Map<string, { readonly changedMillis: number; readonly modul
 export function loadModule(file: string): WebAssembly.Module {
   const changedMillis = fs.statSync(file).mtimeMs;
   if (modules.get(file)?.changedMillis !== changedMillis) {
-    const bytes = fs.readFileSync(file);
-    let module = compile(bytes, file);
+    const module = compile(file);
     checkExports(module, file);
     checkImports(module, file);
     checkGoHost(module, file);
-    if (isFromGo(module)) {
-      threadJumps(bytes, module);
-      module = new WebAssembly.Module(bytes);
-    }
     modules.set(file, { changedMillis, module });
   }
   return modules.get(file)!.module;
 }
 
-function compile(bytes: Buffer<ArrayBuffer>, file: string): WebAssembly.Module {
+function compile(file: string): WebAssembly.Module {
   try {
+    const bytes = fs.readFileSync(file);
+    const module = new WebAssembly.Module(bytes);
+    if (!isFromGo(module)) return module;
+    threadJumps(bytes, module);
     return new WebAssembly.Module(bytes);
   } catch (error) {
     throw new ContractError(
