@@ -4,6 +4,7 @@ import { promisify } from 'node:util';
 import { imitateMembers, imitatePromisify } from '../confinement/imitate.ts';
 import { denyMembers } from '../confinement/modules.ts';
 import type { Guest } from '../guest/guest.ts';
+import { DNS_HINTS } from '../node-internals/linux-constants.ts';
 import { required } from '../node-internals/private-parts.ts';
 
 type Functions = Record<string, (...args: any[]) => any>;
@@ -20,13 +21,24 @@ function functionsOf(resolver: Resolver): Functions {
   return functions;
 }
 
+/** Converts the `hints` in an argument from Linux's flags to this machine's. Leaves others for Node.js to reject. */
+function withHostHints(options: any): unknown {
+  const { hints } = options ?? {};
+  const names = (['V4MAPPED', 'ALL', 'ADDRCONFIG'] as const).filter(
+    (name) => typeof hints === 'number' && (hints & DNS_HINTS[name]) !== 0,
+  );
+  const sumIn = (flags: Pick<typeof dns, keyof typeof DNS_HINTS>): number =>
+    names.reduce((sum, name) => sum + flags[name], 0);
+  return hints === sumIn(DNS_HINTS) && hints !== sumIn(dns) ? { ...options, hints: sumIn(dns) } : options;
+}
+
 /** Returns `dns.lookup` with the simulated process's own default result order, which Node.js stores globally. */
 export function createLookup(guest: Pick<Guest, 'dnsOrder'>): typeof dns.lookup {
   function lookup(...args: unknown[]): unknown {
     const realOrder = dns.getDefaultResultOrder();
     dns.setDefaultResultOrder(guest.dnsOrder);
     try {
-      return Reflect.apply(dns.lookup, dns, args);
+      return Reflect.apply(dns.lookup, dns, args.map(withHostHints));
     } finally {
       dns.setDefaultResultOrder(realOrder);
     }
@@ -65,6 +77,7 @@ export function createDns(guest: Pick<Guest, 'dnsOrder'>): typeof dns {
   };
   return {
     ...dns,
+    ...DNS_HINTS,
     ...functionsOf(resolver),
     ...shared,
     lookup,

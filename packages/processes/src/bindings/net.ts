@@ -7,6 +7,7 @@ import { errnoOf } from '../errors/system-error.ts';
 import type { Timeout } from '../guest/guest-timers.ts';
 import type { Guest } from '../guest/guest.ts';
 import type { SharedAddress } from '../guest/ipc/cluster-member.ts';
+import { DNS_HINTS } from '../node-internals/linux-constants.ts';
 import { assumeMembers, findSymbol, required } from '../node-internals/private-parts.ts';
 import { stackUnlessSkipped } from '../source-positions.ts';
 import { callableClass } from './callable-class.ts';
@@ -45,6 +46,7 @@ const BUFFER = findSymbol(new net.Socket(), 'kBuffer');
 const NEXT_BUFFER = findSymbol(new net.Socket(), 'kBufferGen');
 
 const MAX_TIMEOUT_MILLIS = 2 ** 31 - 1;
+const FAMILIES: readonly unknown[] = [4, 6, 'IPv4', 'IPv6'];
 
 type AnyServer = new (...args: any[]) => net.Server;
 
@@ -93,7 +95,7 @@ export function createNet(guest: Guest): SimulatedNet {
   function chooseLookup(socket: net.Socket, options: any, isAutomatic: boolean): unknown {
     const { family, localAddress, autoSelectFamilyAttemptTimeout: millis } = options;
     const lookup = options.lookup ?? defaultLookup;
-    const hasOneFamily = [4, 6, 'IPv4', 'IPv6'].includes(family) || Boolean(localAddress);
+    const hasOneFamily = FAMILIES.includes(family) || Boolean(localAddress);
     if (!isAutomatic || hasOneFamily || typeof lookup !== 'function') return lookup;
     const attemptMillis = Math.max(10, millis ?? settings.getDefaultAutoSelectFamilyAttemptTimeout!());
     return lookUpAll({ guest, socket, attemptMillis }, lookup);
@@ -108,8 +110,12 @@ export function createNet(guest: Guest): SimulatedNet {
         checkAttemptTimeout(options.autoSelectFamilyAttemptTimeout);
       const isAutomatic = options.autoSelectFamily ?? settings.getDefaultAutoSelectFamily!();
       // Leave invalid values for Node.js to reject.
-      if (typeof isAutomatic === 'boolean')
-        normalized[0] = { ...options, autoSelectFamily: false, lookup: chooseLookup(this, options, isAutomatic) };
+      if (typeof isAutomatic === 'boolean') {
+        const lookup = chooseLookup(this, options, isAutomatic);
+        // Node's default depends on the platform.
+        const hints = options.hints || (FAMILIES.includes(options.family) ? 0 : DNS_HINTS.ADDRCONFIG);
+        normalized[0] = { ...options, autoSelectFamily: false, lookup, hints };
+      }
       if (options.port !== undefined || options.path) renewHandle(this);
       super.connect(normalized as any);
       // Node's `connect` resets `write` to the base class's method, so restore ours.

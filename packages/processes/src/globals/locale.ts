@@ -67,7 +67,8 @@ let machineLocale: string | undefined;
  */
 export function languageReplacements(global: object, owns: (name: string) => boolean = () => true): Replacement[] {
   machineLocale ??= new Intl.NumberFormat().resolvedOptions().locale;
-  if (machineLocale === LANGUAGE) return [];
+  // This class reports `en` if you ask for `en-US`, but `en-US` if that's the machine's locale.
+  if (machineLocale === LANGUAGE) return owns('Intl') ? localizeClass(Reflect.get(global, 'Intl'), 'PluralRules') : [];
   return Object.entries(LOCALIZED).flatMap(([name, replace]) =>
     name in global && owns(name) ? replace(Reflect.get(global, name)) : [],
   );

@@ -5,10 +5,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { REFUSED } from '@barksim/sim-core';
-import { ignoringErrors } from '../cache-directory.ts';
 import { projectMap } from '../current-project.ts';
 import { memoize } from '../memoize.ts';
 import { overlayOf, toProjectPath, type Build } from '../paths/build-overlay.ts';
+import { hasEntry } from '../paths/exact-names.ts';
 import { standingOf } from '../paths/git-files.ts';
 import { Mounts, type Mount } from '../paths/mounts.ts';
 import { isInside, toSimulatedPath } from '../paths/paths.ts';
@@ -111,7 +111,7 @@ export class Project {
     return outsideOfGuests(() => (fs.existsSync(host) && this.isSpelledRight(file) ? fs.statSync(host) : undefined));
   });
 
-  /** Whether Linux would find an existing real file under this path. Other systems ignore case, or allow a `\\`. */
+  /** Whether Linux would find an existing real file under this path. */
   isSpelledRight(file: string): boolean {
     const { all, spelledRight } = this.#mounts;
     if (spelledRight.has(file) || !all.some(([, inside]) => file !== inside && isInside(file, inside))) return true;
@@ -231,17 +231,6 @@ export class Project {
       this.covers(file) && this.statusOf(file) !== undefined && !this.#isLocal(toProjectPath(this.#targetOf(file)))
     );
   }
-}
-
-/** The names that were in each real directory when it was last read. */
-const listings = projectMap<string, ReadonlySet<string>>();
-
-function hasEntry(directory: string, name: string): boolean {
-  if (listings.get(directory)?.has(name) === true) return true;
-  // A directory can allow access without allowing a listing.
-  const names = outsideOfGuests(() => ignoringErrors(() => fs.readdirSync(directory))) ?? [name];
-  listings.set(directory, new Set(names));
-  return names.includes(name);
 }
 
 const LARGE_FILE_BYTES = 1 << 20;

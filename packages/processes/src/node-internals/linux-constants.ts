@@ -7,6 +7,9 @@ function parse(list: string): Record<string, number> {
   return Object.setPrototypeOf(Object.fromEntries(entries), null);
 }
 
+/** The flags for the `hints` option of `dns.lookup`. */
+export const DNS_HINTS = { V4MAPPED: 8, ALL: 16, ADDRCONFIG: 32 } as const;
+
 export const OS_CONSTANTS = {
   __proto__: null,
   UV_UDP_REUSEADDR: 4,

@@ -1,4 +1,5 @@
 /** Prints, as one line, everything that a process might learn about the real machine. Runs as `/app/main.mjs`. */
+import dns from 'node:dns';
 import { once } from 'node:events';
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
@@ -30,7 +31,7 @@ function useLocale(locales) {
   values.push(new Temporal.PlainDate(2024, 3, 1), new Temporal.Duration(1));
   return [
     // `PluralRules` reports `en-US` only if that is the machine's locale, and `en` otherwise.
-    services.map((name) => new Intl[name](locales, optionsOf(name)).resolvedOptions().locale.replace(/^en$/, 'en-US')),
+    services.map((name) => new Intl[name](locales, optionsOf(name)).resolvedOptions().locale),
     services.map((name) => Intl[name].prototype.constructor === Intl[name]),
     values.map((value) => value.toLocaleString(locales)),
     [date.toLocaleDateString(locales, { month: 'long' }), date.toLocaleTimeString(locales)],
@@ -78,6 +79,14 @@ const OBSERVATIONS = {
   os: () => ask(os, 'arch cpus homedir hostname machine platform release tmpdir totalmem type userInfo version'),
   process: () => [process.platform, process.arch, process.env, process.execPath, process.pid, process.title],
   constants: () => [os.constants, fs.constants, os.EOL, os.devNull, path.sep, path.delimiter],
+  async lookupHints() {
+    const { promise, resolve } = Promise.withResolvers();
+    const socket = net.connect({ host: 'other', port: 80, lookup: (_name, { hints }) => resolve(hints) });
+    const mapped = await dns.promises.lookup('127.0.0.1', { hints: dns.ADDRCONFIG | dns.V4MAPPED });
+    const hints = await promise;
+    socket.destroy();
+    return [dns.ADDRCONFIG, dns.V4MAPPED, dns.ALL, hints, mapped];
+  },
   legacyConstants: () => [require('node:constants').O_CREAT, require('node:constants').EADDRINUSE],
   errorNumbers: () => [[...util.getSystemErrorMap()], util.getSystemErrorName(-2), util.getSystemErrorMessage(-111)],
   fileError: () => fs.promises.readFile('missing'),

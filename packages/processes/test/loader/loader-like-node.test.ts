@@ -442,3 +442,20 @@ it('takes the blame for a module that only Node.js can find', async () => {
   const program = writeFailingProject(['./missed.js', './absent.js'], { 'missed.js': '' });
   expect(await simulate(program)).toEqual([blame, blame, absent, absent]);
 });
+
+it.for(['Linked', '@Scope/linked'])("doesn't find the link %s only because the machine ignores case", async (name) => {
+  const print = `(name) => { try { console.log(require(name)); } catch ({ code }) { console.log(code); } }`;
+  const main = `['${name}', '${name.toLowerCase()}'].forEach(${print});`;
+  const program = writeProject({ 'main.cjs': main, 'source/index.js': 'module.exports = 1;' });
+  for (const spelling of [name, name.toLowerCase()]) {
+    const link = path.join(program, '../node_modules', spelling);
+    fs.mkdirSync(path.dirname(link), { recursive: true });
+    if (!fs.existsSync(link)) fs.symlinkSync(path.join(program, '../source'), link, 'junction');
+  }
+  // Such a machine finds both spellings, but only lists one.
+  const { readdirSync } = fs;
+  const spy = vi.spyOn(fs, 'readdirSync');
+  onTestFinished(() => spy.mockRestore());
+  spy.mockImplementation(((folder: string) => readdirSync(folder).map((each) => each.toLowerCase())) as never);
+  expect(await simulate(program)).toEqual(['MODULE_NOT_FOUND', '1']);
+});
