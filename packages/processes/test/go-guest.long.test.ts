@@ -108,7 +108,7 @@ it('has the same run without jump threading, including recovered panics and grow
   expect(notes).toHaveLength(4);
   const module = new WebAssembly.Module(fs.readFileSync(file));
   const group = { group: 'n', names: ['n'], peers: ['n'], messageTypes: ['ping'], options: null };
-  const createProgram = () => createWasmProgram({ ...group, module, env: {}, epochMicros: 0 });
+  const createProgram = () => createWasmProgram({ ...group, file, module, env: {}, epochMicros: 0 });
   expect(await runNode({ ...nodeOf(file), createProgram })).toMatchObject({ notes, fingerprint });
 });
 

@@ -15,6 +15,12 @@ const OWN_MANIFEST = new URL('../package.json', import.meta.url).href;
 let registration: Promise<void> | undefined;
 /** The user's JavaScript files that the current import has loaded, newest first. */
 let loadedFiles: string[] = [];
+const userModules = new Set<string>();
+
+/** Returns the paths of all files that the config and the scenarios have imported, except for installed packages. */
+export function listUserModules(): string[] {
+  return [...userModules];
+}
 
 /**
  * Lets Node.js import the user's TypeScript files. Only the first call has any effect. Imports of `barksim` then
@@ -28,7 +34,11 @@ async function register(manifestUrl: string): Promise<void> {
   // Do this first, before a user module can hold on to an unpatched Node.js function.
   trapModules();
   const { createHooks } = await import('./typescript-hooks.ts');
-  module.registerHooks(createHooks(manifestUrl, (file) => loadedFiles.unshift(file)));
+  const onLoad = (file: string, mayBeModule: boolean): void => {
+    userModules.add(file);
+    if (mayBeModule) loadedFiles.unshift(file);
+  };
+  module.registerHooks(createHooks(manifestUrl, onLoad));
 }
 
 /** Appended to import URLs to bypass the ES module cache when one process runs several commands. */
@@ -37,6 +47,7 @@ let reloadCount = 0;
 onProjectChange(() => {
   if (registration === undefined) return;
   reloadCount += 1;
+  userModules.clear();
   // Known Node.js limitation: an imported file that is just `module.exports = require(…)` is empty when reloaded.
   const { cache } = module.createRequire(import.meta.url);
   for (const file of Object.keys(cache)) if (!file.includes('node_modules')) delete cache[file];

@@ -16,17 +16,19 @@ const DECORATORS_URL = import.meta.resolve('@barksim/processes/decorators');
 
 /**
  * @param manifestUrl the `package.json` of the package that `barksim` imports resolve to
- * @param onLoad receives the path of each JavaScript file that may be an ES module, except for dependencies
+ * @param onLoad receives the path of each file, except for dependencies, and whether it may be a JavaScript ES module
  */
 export function createHooks(
   manifestUrl: string,
-  onLoad: (file: string) => void,
+  onLoad: (file: string, mayBeModule: boolean) => void,
 ): { resolve: ResolveHookSync; load: LoadHookSync } {
+  const ownDirectory = new URL('.', manifestUrl).href;
   return {
     resolve: (...args) => resolve(manifestUrl, ...args),
     load(url, context, nextLoad) {
       const mayBeModule = /^file:[^?#]+\.m?js([?#]|$)/.test(url) && context.format !== 'commonjs';
-      if (mayBeModule && !url.includes('/node_modules/')) onLoad(fileURLToPath(url));
+      const isDependency = url.includes('/node_modules/') || url.startsWith(ownDirectory);
+      if (url.startsWith('file:') && !isDependency) onLoad(fileURLToPath(url), mayBeModule);
       return /^file:[^?#]+\.m?tsx?([?#]|$)/.test(url) ? loadTypeScript(fileURLToPath(url)) : nextLoad(url, context);
     },
   };

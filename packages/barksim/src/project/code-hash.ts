@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { createHash, hash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { ignoringErrors, isInCache } from '@barksim/processes/cache-directory';
+import { digestOf, ignoringErrors, isInCache } from '@barksim/processes/cache-directory';
 import { findUpwards } from '@barksim/project';
 import { ENGINE_VERSION } from '@barksim/sim-core';
 import { uncommittedChanges } from './commit.ts';
@@ -21,8 +21,24 @@ const MAX_READ_BYTES = 16 << 20;
  * files. The result is the same wherever the project is checked out.
  */
 export function hashCode(directory: string, named: readonly string[]): string {
-  const sum = createHash('sha256').update(`${ENGINE_VERSION}\0${uncommittedChanges()}`);
+  const packagesOf = (file: string): string[] => {
+    const manifest = ignoringErrors(() => fs.statSync(file).isFile()) ? findUpwards(file, ['package.json']) : undefined;
+    return manifest === undefined ? [] : [path.dirname(manifest)];
+  };
+  const paths = [directory, ...listNamedPaths(named).flatMap((file) => [file, ...packagesOf(file)])];
   const visited = new Set<string>();
+  const hashes = paths.map((each) => hashPath(each, visited));
+  return digestOf(ENGINE_VERSION, uncommittedChanges(), hashes);
+}
+
+/** Returns the words that may be paths. A Maelstrom command can arrive as one word. */
+export function listNamedPaths(named: readonly string[]): string[] {
+  return named.flatMap((word) => (fs.existsSync(word) ? word : word.split(/\s+/)));
+}
+
+/** Hashes a file, or a directory's files and their names. Skips the directories in `visited`, and adds to them. */
+export function hashPath(root: string, visited = new Set<string>()): string {
+  const sum = createHash('sha256');
   const add = (file: string, name: string): void => {
     const real = fs.realpathSync(file);
     const status = fs.statSync(real);
@@ -37,13 +53,7 @@ export function hashCode(directory: string, named: readonly string[]): string {
   };
   // A run can't read a missing or forbidden file either.
   const tryAdd = (file: string, name: string): void => ignoringErrors(() => add(file, name));
-  tryAdd(directory, '.');
-  // A Maelstrom command can arrive as one word.
-  for (const file of named.flatMap((word) => (fs.existsSync(word) ? word : word.split(/\s+/)))) {
-    tryAdd(file, 'named');
-    const manifest = ignoringErrors(() => fs.statSync(file).isFile()) ? findUpwards(file, ['package.json']) : undefined;
-    if (manifest !== undefined) tryAdd(path.dirname(manifest), 'package');
-  }
+  tryAdd(root, '.');
   return sum.digest('hex').slice(0, 16);
 }
 

@@ -187,6 +187,8 @@ function mergeCampaign(all: readonly Attempt[], isOneOfMany: boolean, missing: s
   const shards = Array.from(byNumber.values(), (group) => chooseAttempt(group, missing)).sort(
     (left, right) => left.shard.number - right.shard.number,
   );
+  const outsideChange = findOutsideChange(shards);
+  if (outsideChange !== undefined) missing.push(outsideChange);
   const { count } = first.shard;
   const where = isOneOfMany ? ` (seeds ${identity.seeds}, code ${version.slice(0, 10)})` : '';
   const absent = Array.from({ length: count }, (_, index) => index + 1).filter((number) => !byNumber.has(number));
@@ -225,10 +227,25 @@ function chooseAttempt(attempts: readonly Attempt[], missing: string[]): Attempt
   const sorted = attempts.toSorted(byProgress);
   const finished = sorted.findLast(isFinished);
   const chosen = sorted.findLast((each) => !isFinished(each) && !replaces(finished, each)) ?? finished!;
-  const other = sorted.find(({ code }) => code !== chosen.code);
+  const other = sorted.find((each) => each.code !== chosen.code || listChangedFiles(each, chosen).length > 0);
   if (other !== undefined)
     missing.push(`${chosen.file} and ${other.file} are the same shard with different code; delete one`);
   return chosen;
+}
+
+function listChangedFiles({ loaded: one }: Attempt, { loaded: other }: Attempt): string[] {
+  return Object.keys(one).filter((name) => Object.hasOwn(other, name) && one[name] !== other[name]);
+}
+
+/** A commit stands for the build output in its repository, but says nothing about code outside of it. */
+function findOutsideChange(shards: readonly Attempt[]): string | undefined {
+  for (const [at, one] of shards.entries()) {
+    for (const other of shards.slice(at + 1)) {
+      const name = listChangedFiles(one, other).find((each) => each.startsWith('../'));
+      if (name !== undefined) return `${one.file} and ${other.file} ran different versions of ${name}; run one again`;
+    }
+  }
+  return undefined;
 }
 
 /** An attempt that ran out of time only replaces one with a larger budget if it ran longer, as after resuming it. */

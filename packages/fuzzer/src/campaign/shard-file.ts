@@ -63,6 +63,8 @@ export interface ShardIdentity {
   readonly code: string;
   /** A hash of each other argument that affects the result, by its name in messages, such as `--env`. */
   readonly settings: Readonly<Record<string, string>>;
+  /** A hash of each file that the shard is known to use, by its path in the repository. Others start with `../`. */
+  readonly loaded: Readonly<Record<string, string>>;
 }
 
 export interface ShardResult extends ShardIdentity, Checkpoint {
@@ -129,6 +131,7 @@ const shardFile = fields({
   commit: orNull(COMMIT),
   code: fingerprint,
   settings: recordOf(text),
+  loaded: recordOf(text),
   startedAt: matching(/^\d{4}-\d\d-\d\dT[\d:.]+Z$/, 'a time such as 2027-01-08T03:00:00.000Z'),
   workers: count,
   timeBudgetMillis: count,
@@ -202,10 +205,9 @@ function listShardFiles(directory: string): string[] {
   return fs.existsSync(directory) ? fs.readdirSync(directory).filter(isShardFile).sort() : [];
 }
 
-/** Whether the directory has results for this shard number from other code, seeds or options. */
-export function hasOutdatedAttempt(directory: string, identity: ShardIdentity): boolean {
-  const sameShard = listShardFiles(directory).filter((name) => name.startsWith(`${nameOf(identity)}.`));
-  return sameShard.some((name) => !name.startsWith(prefixOf(identity)));
+/** Whether the directory has results for this scenario and shard number, with any code, seeds and options. */
+export function hasAttempt(directory: string, identity: ShardIdentity): boolean {
+  return listShardFiles(directory).some((name) => name.startsWith(`${nameOf(identity)}.`));
 }
 
 /** Returns the path for a new attempt's file. */
@@ -224,15 +226,21 @@ export function writeShardFile(file: string, { result, files, ...rest }: ShardRe
   writeWithDirectory(file, formatVersionedFile(FORMAT, { ...rest, result: stored }), { flush: true });
 }
 
-/** Returns the readable attempt to resume. Throws InputFileError if the first seed ran differently. */
+/**
+ * Returns the readable attempt to resume, among those whose loaded files are unchanged. Throws InputFileError if the
+ * first seed ran differently.
+ */
 export function findFurthestAttempt(
   directory: string,
   identity: ShardIdentity,
   onUnreadable: (problem: string) => void,
+  isUnchanged: (loaded: ShardIdentity['loaded']) => boolean,
 ): ShardResult | undefined {
   const own = listShardFiles(directory).filter((name) => name.startsWith(prefixOf(identity)));
   const files = own.map((name) => path.join(directory, name));
-  const attempts = [...readEach(files, readShardFile, onUnreadable).values()];
+  const attempts = [...readEach(files, readShardFile, onUnreadable).values()].filter(({ loaded }) =>
+    isUnchanged(loaded),
+  );
   if (attempts.some(({ campaign }) => haveDifferentRuns(campaign, identity.campaign)))
     throw new InputFileError(
       `cannot resume the shard in ${directory}, because its first seed now gives a different run. ` +

@@ -52,6 +52,7 @@ function read([kind, file, origin]: RealInput): string | Uint8Array {
     case 'names':
       return fs.readdirSync(file).join('/');
     case 'target':
+    case 'declared':
       return fs.realpathSync.native(file);
   }
 }

@@ -4,7 +4,7 @@
 
 /** Something that a run read, identified by real paths. `input-digest.ts` knows how to reread each kind. */
 export type RealInput =
-  | readonly [kind: 'module' | 'status' | 'stamp' | 'bytes' | 'names' | 'target', file: string]
+  | readonly [kind: 'module' | 'status' | 'stamp' | 'bytes' | 'names' | 'target' | 'declared', file: string]
   | readonly [kind: 'standing', file: string, project: string]
   | readonly [kind: 'import' | 'require', request: string, importer: string];
 
@@ -14,12 +14,13 @@ export function noteInput(...input: RealInput): void {
   collected?.set(input.join('\0'), input);
 }
 
-/** Calls `body` and returns its result, along with everything that processes read during the call. */
+/** Calls `body` and returns its result, along with everything that processes read, except in a nested call. */
 export function recordInputs<Result>(body: () => Result): [Result, RealInput[]] {
+  const outer = collected;
   const inputs = (collected = new Map());
   try {
     return [body(), [...inputs.values()]];
   } finally {
-    collected = undefined;
+    collected = outer;
   }
 }

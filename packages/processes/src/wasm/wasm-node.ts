@@ -48,10 +48,10 @@ const OPTIONS = s.object<WasmOptions>(
  */
 export function wasmNode<Exposed = any>(file: string | URL, wasmOptions: WasmOptions): WasmNode<Exposed> {
   const base = baseDirectoryOf(wasmNode);
-  const module = checkArguments(rememberCaller(wasmNode), () => {
+  const loaded = checkArguments(rememberCaller(wasmNode), () => {
     s.checkOptions(wasmOptions ?? {}, OPTIONS, 'wasmNode()');
     const absolute = findFile('WebAssembly module', file, base);
-    return withoutGuards(() => loadModule(absolute));
+    return { file: absolute, module: withoutGuards(() => loadModule(absolute)) };
   });
   const { messageTypes, options = null, env = {} } = wasmOptions;
   return {
@@ -60,7 +60,7 @@ export function wasmNode<Exposed = any>(file: string | URL, wasmOptions: WasmOpt
     createProgram(group, { names, groups }, { startDateMillis = DEFAULT_START_MILLIS }) {
       const peers = groups[group]!.map((id) => names[id]!);
       const epochMicros = startDateMillis * 1_000;
-      return createWasmProgram({ group, module, messageTypes, options, env, names, peers, epochMicros });
+      return createWasmProgram({ ...loaded, group, messageTypes, options, env, names, peers, epochMicros });
     },
   };
 }

@@ -7,6 +7,7 @@ import {
   type RuntimeProbe,
   type Typed,
 } from '@barksim/sim-core';
+import { noteInput } from '../paths/real-inputs.ts';
 import { GuestError, type Effect, type GuestEvent } from './protocol.ts';
 import { WasmGuest, type GuestSetup } from './wasm-guest.ts';
 
@@ -18,6 +19,8 @@ export interface WasmState<Exposed = any> {
 
 /** The settings shared by all nodes in a group. */
 export interface WasmGroup extends GuestSetup {
+  /** The module's real path. */
+  readonly file: string;
   readonly group: string;
   readonly messageTypes: readonly string[];
   readonly options: unknown;
@@ -65,6 +68,7 @@ export function createWasmProgram(group: WasmGroup): NodeProgram<WasmState, Type
     messageTypes,
     timerTypes: ['timer', 'synced'],
     start(host) {
+      noteInput('bytes', group.file);
       const node = names[host.id]!;
       const isDurable = (host.probe as RuntimeProbe).isDiskDurable();
       const records = recoverRecords(host, isDurable);

@@ -3,6 +3,7 @@ import os from 'node:os';
 import type { InferredOptionTypes } from 'yargs';
 import { printable } from '@barksim/debugger';
 import { digestOf } from '@barksim/processes/cache-directory';
+import { recordInputs } from '@barksim/processes/real-inputs';
 import { findLayout, isDivergenceError, isTimeoutError, isUsageError, UsageError } from '@barksim/project';
 import { callFromEventLoop, counted, NO_FAULTS, titleOf } from '@barksim/sim-core';
 import { findUserErrorLocation } from '@barksim/sim-core/built-in-sources';
@@ -41,6 +42,7 @@ import { createProgress, withProgress, withRunProgress } from '../../output/prog
 import { printError, printHarnessError, printProblem } from '../../output/terminal.ts';
 import { entryFilesOf } from '../../project/catalog.ts';
 import { hashCode } from '../../project/code-hash.ts';
+import { LoadedFiles } from '../../project/loaded-files.ts';
 import { currentCommit } from '../../project/commit.ts';
 import { runCampaignWithoutStories } from '../../runs/runs.ts';
 import { EarlyReport } from './early-report.ts';
@@ -401,19 +403,28 @@ async function writePages(
 async function openShard({ project }: CommandContext, plan: FuzzPlan): Promise<ShardStore | undefined> {
   const { terminal, scenario, seeds, options, args } = plan;
   if (args.shard === undefined) return undefined;
-  const identify = () => callFromEventLoop(() => identifyCampaign(scenario, seeds, options));
-  const store = new ShardStore(plan, {
+  const identify = () => callFromEventLoop(() => recordInputs(() => identifyCampaign(scenario, seeds, options)));
+  const [campaign, inputs] = await withRunProgress(terminal, 'running the first seed', identify);
+  const { directory } = await findLayout(project.directory);
+  const named = entryFilesOf(plan.catalogUrl);
+  const loadedFiles = new LoadedFiles(directory);
+  const identity = {
     shard: args.shard,
-    campaign: await withRunProgress(terminal, 'running the first seed', identify),
+    campaign,
     commit: currentCommit() ?? null,
-    code: hashCode((await findLayout(project.directory)).directory, entryFilesOf(plan.catalogUrl)),
+    code: hashCode(directory, named),
     settings: hashSettings(plan),
-  });
+    loaded: loadedFiles.hashAll(named, inputs),
+  };
+  const store = new ShardStore(plan, identity, loadedFiles);
   const seedsRun = store.earlier?.result.seedsRun;
   if (seedsRun !== undefined)
     printProblem(terminal, `resuming the shard in ${plan.out} after ${counted(seedsRun, 'seed')}`);
   if (store.startsOver)
-    printProblem(terminal, `the shard in ${plan.out} starts over, because its code, seeds or options have changed`);
+    printProblem(
+      terminal,
+      `the shard in ${plan.out} starts over, because no attempt there has the same code and options`,
+    );
   return store;
 }
 

@@ -1,7 +1,7 @@
 /** Saves a shard's progress in its `--out` directory, and finds the progress of earlier attempts there. */
 import {
   findFurthestAttempt,
-  hasOutdatedAttempt,
+  hasAttempt,
   newShardFile,
   writeShardFile,
   type Checkpoint,
@@ -11,6 +11,7 @@ import {
 } from '@barksim/fuzzer';
 import { writeOrWarn } from '../../output/out-directory.ts';
 import { printProblem, type Terminal } from '../../output/terminal.ts';
+import type { LoadedFiles } from '../../project/loaded-files.ts';
 
 interface Destination {
   readonly terminal: Terminal;
@@ -22,7 +23,7 @@ interface Destination {
 
 export class ShardStore implements CheckpointStore {
   readonly earlier: ShardResult | undefined;
-  /** Whether it can't resume, although it has run before with other code, seeds or options. */
+  /** Whether it can't resume, although it has run before. */
   readonly startsOver: boolean;
   /** The failure files of all attempts, by `keyOfFailure`. The campaign adds to them. */
   readonly files: Map<string, string>;
@@ -33,14 +34,16 @@ export class ShardStore implements CheckpointStore {
   readonly #file: string;
   readonly #startedAt: string;
 
-  constructor(destination: Destination, identity: ShardIdentity) {
-    this.earlier = findFurthestAttempt(destination.out, identity, (problem) =>
-      printProblem(destination.terminal, `${problem}. Skipping it, but \`merge\` won't pass until you delete it`),
+  constructor(destination: Destination, identity: ShardIdentity, loadedFiles: LoadedFiles) {
+    const onUnreadable = (problem: string): void =>
+      printProblem(destination.terminal, `${problem}. Skipping it, but \`merge\` won't pass until you delete it`);
+    this.earlier = findFurthestAttempt(destination.out, identity, onUnreadable, (each) =>
+      loadedFiles.isUnchanged(each),
     );
-    this.startsOver = this.earlier === undefined && hasOutdatedAttempt(destination.out, identity);
+    this.startsOver = this.earlier === undefined && hasAttempt(destination.out, identity);
     this.files = new Map(this.earlier?.files);
     this.#destination = destination;
-    this.#identity = identity;
+    this.#identity = { ...identity, loaded: { ...this.earlier?.loaded, ...identity.loaded } };
     this.#file = newShardFile(destination.out, identity);
     this.#startedAt = this.earlier?.startedAt ?? new Date().toISOString();
   }

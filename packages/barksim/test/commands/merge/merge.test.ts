@@ -1,7 +1,8 @@
+import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
-import { filesIn, SLOW, workingDirectory, writeProject } from '../../../../../testing/test-kit.ts';
+import { filesIn, SLOW, temporaryFolder, workingDirectory, writeProject } from '../../../../../testing/test-kit.ts';
 import { barksim, parsed } from '../../support/run-barksim.ts';
 import { FAILING, readProjectFile, writeTinyProject } from '../../support/tiny-project.ts';
 
@@ -68,6 +69,42 @@ it('a shard resumes with the same command, but not after its code or options cha
   expect((await barksim(['merge', 'a'])).stdout).toContain('differs from a newer campaign in --bail');
   writeProject({ 'src/store.ts': 'export {};' });
   expect((await barksim(command)).stderr).toMatch(/^barksim: the shard in a starts over/);
+});
+
+it.for(['build/rare.mjs', 'ignored.mjs', 'LIMIT'])(
+  'a shard starts over after a change to %s, which Git and the first seed miss',
+  SLOW,
+  async (changed) => {
+    const scenario = `
+      import { defineScenario, nodeProcess } from 'barksim';
+      import './ignored.mjs';
+      const { LIMIT } = process.env;
+      const nodes = { n: nodeProcess('./build/server.mjs', { visibleFiles: ['build'] }) };
+      export default defineScenario({ name: 'built', nodes, faults: [], duration: '1s' });`;
+    const server = 'setInterval(() => {}, 100);';
+    writeProject({ '.gitignore': 'build\nignored.mjs', 'built.sim.mjs': scenario, 'package.json': '{}' });
+    writeProject({ 'build/server.mjs': server, 'build/rare.mjs': '', 'ignored.mjs': '' });
+    execFileSync('git', ['init', '--quiet'], { cwd: workingDirectory() });
+    const command = ['fuzz', 'built', '--seeds', '2', '--shard', '1/1', '--out', 'a'];
+    await barksim(command);
+    expect((await barksim(command)).stderr).toContain('resuming');
+    if (changed === 'LIMIT') vi.stubEnv(changed, '1');
+    else writeProject({ [changed]: `${readProjectFile(changed)}// edited` });
+    expect((await barksim(command)).stderr).toContain('starts over');
+    expect((await barksim(command)).stderr).toContain('resuming');
+    expect((await barksim(['merge', 'a'])).stdout).toContain('the same shard with different code');
+  },
+);
+
+it("doesn't pass if shards ran different code from outside the project", SLOW, async () => {
+  const outside = path.join(temporaryFolder('barksim-outside-'), 'library.mjs');
+  fs.writeFileSync(outside, '');
+  writeProject({ 'more.sim.mjs': `import '${path.relative(workingDirectory(), outside)}';` });
+  await barksim(['fuzz', 'ticks', '--seeds', '2', '--shard', '1/2', '--out', 'a']);
+  fs.writeFileSync(outside, '// edited');
+  await barksim(['fuzz', 'ticks', '--seeds', '2', '--shard', '2/2', '--out', 'b']);
+  const stdout = expect.stringMatching(/ran different versions of\s+\.\.\/\S*library\.mjs/);
+  expect(await barksim(['merge', 'a', 'b'])).toMatchObject({ status: 2, stdout });
 });
 
 it('--shard 1/1 checks what an unsharded campaign checks', SLOW, async () => {
