@@ -66,6 +66,7 @@ export class Project {
   constructor(options: ProjectOptions, onHidden: (file: string, remedy: string) => void) {
     this.#options = options;
     this.#onHidden = onHidden;
+    for (const name of options.visibleFiles ?? []) noteInput('declared', path.resolve(options.packageDirectory, name));
   }
 
   get #mounts(): Mounts {

@@ -31,7 +31,6 @@ export class Visibility {
     isLocal = (file: string): boolean => HIDDEN_SETTINGS.test(file),
   ) {
     const existing = declared.map((each) => toHostPath(each)).filter((each) => fs.existsSync(each));
-    for (const each of existing) noteInput('declared', each);
     this.#folders = folders;
     this.#declared = existing.flatMap((each) => [each, fs.realpathSync(each)]).map((each) => toSimulatedPath(each));
     this.#isLocal = isLocal;
