@@ -52,7 +52,7 @@ async function runShard({ number, count, ...rest }: Part): Promise<string> {
   const shard = { number, count };
   const campaign = identifyCampaign(scenario, seeds, options);
   const identity = { shard, campaign, commit: null, code: code.repeat(16), settings: {}, loaded: {} };
-  const earlier = findFurthestAttempt(out, identity, warn, () => true);
+  const earlier = findFurthestAttempt(out, identity, warn);
   const files = new Map(earlier?.files);
   const file = newShardFile(out, identity);
   const timeBudgetMillis = rest.more?.timeBudgetMillis ?? 0;

@@ -26,8 +26,7 @@ export function hashCode(directory: string, named: readonly string[]): string {
     return manifest === undefined ? [] : [path.dirname(manifest)];
   };
   const paths = [directory, ...listNamedPaths(named).flatMap((file) => [file, ...packagesOf(file)])];
-  const visited = new Set<string>();
-  const hashes = paths.map((each) => hashPath(each, visited));
+  const hashes = [...new Set(paths.map((each) => path.resolve(each)))].map((each) => hashPath(each));
   return digestOf(ENGINE_VERSION, uncommittedChanges(), hashes);
 }
 
@@ -36,8 +35,9 @@ export function listNamedPaths(named: readonly string[]): string[] {
   return named.flatMap((word) => (fs.existsSync(word) ? word : word.split(/\s+/)));
 }
 
-/** Hashes a file, or a directory's files and their names. Skips the directories in `visited`, and adds to them. */
-export function hashPath(root: string, visited = new Set<string>()): string {
+/** Hashes a file, or a directory's files and their names. */
+export function hashPath(root: string, list = listEntries): string {
+  const visited = new Set<string>();
   const sum = createHash('sha256');
   const add = (file: string, name: string): void => {
     const real = fs.realpathSync(file);
@@ -48,7 +48,8 @@ export function hashPath(root: string, visited = new Set<string>()): string {
         sum.update(`\0${name}\0${status.size}\0${hash('sha256', start)}`);
     } else if (status.isDirectory() && !visited.has(real)) {
       visited.add(real);
-      for (const entry of listEntries(real)) tryAdd(path.join(real, entry), `${name}/${entry}`);
+      const entries = list(real).filter((entry) => !OUTPUT_NAME.test(entry) && !isInCache(path.join(real, entry)));
+      for (const entry of entries.sort()) tryAdd(path.join(real, entry), `${name}/${entry}`);
     }
   };
   // A run can't read a missing or forbidden file either.
@@ -62,14 +63,13 @@ function listEntries(directory: string): string[] {
   const args = ['ls-files', '-z', '--cached', '--others', '--exclude-standard', '--exclude=node_modules'];
   const mayAskGit = findUpwards(directory, ['.git']) !== undefined;
   const git = mayAskGit ? spawnSync('git', args, { cwd: directory, encoding: 'utf8', maxBuffer: Infinity }) : undefined;
-  const entries =
-    git?.status === 0 && git.stdout !== ''
-      ? git.stdout.split('\0').slice(0, -1)
-      : fs
-          .readdirSync(directory, { withFileTypes: true })
-          .filter((entry) => entry.name !== 'node_modules' && !(entry.isDirectory() && entry.name.startsWith('.')))
-          .map(({ name }) => name);
-  return entries.filter((entry) => !OUTPUT_NAME.test(entry) && !isInCache(path.join(directory, entry))).sort();
+  if (git?.status === 0 && git.stdout !== '') return git.stdout.split('\0').slice(0, -1);
+  const isFolder = (name: string): boolean => fs.lstatSync(path.join(directory, name)).isDirectory();
+  return listAllEntries(directory).filter((name) => !name.startsWith('.') || !isFolder(name));
+}
+
+export function listAllEntries(directory: string): string[] {
+  return fs.readdirSync(directory).filter((name) => name !== 'node_modules' && name !== '.git');
 }
 
 function readStart(file: string, size: number): Buffer {

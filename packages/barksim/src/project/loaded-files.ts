@@ -1,68 +1,75 @@
 /**
- * Hashes the code that a shard has used and that `code-hash.ts` can't know about, such as linked packages and build
- * output that Git ignores. Installed packages are left out, because the lockfile stands for them.
+ * Finds what a shard depends on besides the files in `code-hash.ts`: linked packages, build output that Git ignores,
+ * and environment variables. It leaves out installed software, and files that a scenario reads by itself.
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import { digestOf, ignoringErrors, isInCache } from '@barksim/processes/cache-directory';
+import { fileURLToPath } from 'node:url';
+import { getCallSites } from 'node:util';
+import { ignoringErrors, isInCache } from '@barksim/processes/cache-directory';
 import type { RealInput } from '@barksim/processes/real-inputs';
 import { findUpwards, listUserModules } from '@barksim/project';
-import { hashPath, listNamedPaths } from './code-hash.ts';
+import { hashPath, listAllEntries, listNamedPaths } from './code-hash.ts';
 
-/** With this prefix, a file's name stands for the environment variables that it mentions. */
-const VARIABLES = '$';
+/** What's in these directories differs between machines that run the same campaign. */
+const SYSTEM_DIRECTORY = /^\/(?:bin|dev|etc|lib\w*|nix|opt|proc|run|sbin|sys|usr|var)\//;
 
-export class LoadedFiles {
-  /** Names are relative to this, so that they are the same in every checkout. */
-  readonly #root: string;
+/**
+ * Hashes the scenario's modules, the paths on the command line, and the files among a run's `inputs`. The keys are
+ * relative to the repository, so they are the same in every checkout.
+ */
+export function hashLoadedFiles(
+  project: string,
+  named: readonly string[],
+  inputs: readonly RealInput[],
+): Record<string, string> {
+  const git = findUpwards(project, ['.git']);
+  const root = fs.realpathSync(git === undefined ? project : path.dirname(git));
+  const pathsOf = (...kinds: RealInput[0][]): string[] =>
+    inputs.flatMap(([kind, file]) => (kinds.includes(kind) ? file : []));
+  const files = pathsOf('module', 'bytes', 'stamp').filter((file) => ignoringErrors(() => fs.statSync(file).isFile()));
+  const hashes: Record<string, string> = {};
+  const add = (file: string, hash: (real: string) => string): void => {
+    const real = ignoringErrors(() => fs.realpathSync(file));
+    if (real === undefined || isInCache(real) || real.split(path.sep).includes('node_modules')) return;
+    const relative = path.relative(root, real).replaceAll(path.sep, '/');
+    // There is no relative path to another drive.
+    const name = path.isAbsolute(relative) ? `../${relative}` : relative;
+    if (!name.startsWith('../') || !SYSTEM_DIRECTORY.test(real)) hashes[name] ??= hash(real);
+  };
+  // Another seed may load any file in `visibleFiles`.
+  for (const each of pathsOf('declared')) add(each, (real) => hashPath(real, listAllEntries));
+  for (const each of [...listUserModules(), ...listNamedPaths(named), ...files]) add(each, hashPath);
+  return hashes;
+}
 
-  constructor(projectDirectory: string) {
-    const git = findUpwards(projectDirectory, ['.git']);
-    this.#root = fs.realpathSync(git === undefined ? projectDirectory : path.dirname(git));
-  }
-
-  /** Hashes the scenario's modules, the paths on the command line, and the code among a run's `inputs`, by name. */
-  hashAll(named: readonly string[], inputs: readonly RealInput[]): Record<string, string> {
-    const modules = listUserModules().map((file) => this.#nameOf(file));
-    const read = inputs.filter((input) => this.#isCode(input)).map(([, file]) => file);
-    const others = [...listNamedPaths(named).filter(fs.existsSync), ...read].map((file) => this.#nameOf(file));
-    const names = new Set([...modules, ...modules.map((name) => VARIABLES + name), ...others]);
-    return Object.fromEntries(Array.from(names, (name) => [name, this.#hash(name)]));
-  }
-
-  /** Whether an earlier result of `hashAll` still holds. It may name files that this attempt hasn't needed. */
-  isUnchanged(hashes: Readonly<Record<string, string>>): boolean {
-    return Object.entries(hashes).every(([name, hash]) => this.#hash(name) === hash);
-  }
-
-  #isCode([kind, file]: RealInput): boolean {
-    // Another seed may load any file in `visibleFiles`.
-    if (kind === 'declared') return true;
-    // A Linux program also reads the system's libraries, which differ between machines.
-    if (kind === 'stamp') return !this.#nameOf(file).startsWith('../') && isOwnFile(file);
-    return (kind === 'module' || kind === 'bytes') && isOwnFile(file);
-  }
-
-  /** The result starts with `../` if the file is outside the root, even on another drive. */
-  #nameOf(file: string): string {
-    const relative = path.relative(this.#root, file).replaceAll(path.sep, '/');
-    return path.isAbsolute(relative) ? `../${relative}` : relative;
-  }
-
-  #pathOf(name: string): string {
-    const rest = name.slice('../'.length);
-    return name.startsWith('../') && path.isAbsolute(rest) ? rest : path.resolve(this.#root, name);
-  }
-
-  #hash(name: string): string {
-    if (!name.startsWith(VARIABLES)) return hashPath(this.#pathOf(name));
-    const file = this.#pathOf(name.slice(VARIABLES.length));
-    const source = isOwnFile(file) ? ignoringErrors(() => fs.readFileSync(file, 'utf8')) : undefined;
-    return digestOf(source?.match(/\b[A-Z][A-Z\d_]+\b/g)?.map((word) => process.env[word]));
+/** Calls `load`, and also returns the environment variables that the user's modules have read by name meanwhile. */
+export async function recordVariables<Result>(load: () => Promise<Result>): Promise<[Result, Record<string, string>]> {
+  const { env } = process;
+  const variables: Record<string, string> = {};
+  // Copying the whole environment looks at each variable before reading it. Most of them differ between machines.
+  let enumerated: PropertyKey | undefined;
+  process.env = new Proxy(env, {
+    getOwnPropertyDescriptor(_env, name) {
+      enumerated = name;
+      return Reflect.getOwnPropertyDescriptor(env, name);
+    },
+    get(_env, name: string) {
+      const value = env[name];
+      if (typeof value === 'string' && name !== enumerated && isUserModule(getCallSites(2)[1]?.scriptName))
+        variables[name] ??= value;
+      enumerated = undefined;
+      return value;
+    },
+    set: (_env, name, value) => Reflect.set(env, name, value),
+  });
+  try {
+    return [await load(), variables];
+  } finally {
+    process.env = env;
   }
 }
 
-function isOwnFile(file: string): boolean {
-  const isInstalled = /[/\\]node_modules[/\\]/.test(ignoringErrors(() => fs.realpathSync(file)) ?? file);
-  return !isInstalled && !isInCache(file) && ignoringErrors(() => fs.statSync(file).isFile()) === true;
+function isUserModule(script = ''): boolean {
+  return listUserModules().includes(script.startsWith('file:') ? fileURLToPath(script) : script);
 }

@@ -18,7 +18,7 @@ import {
   type CampaignResult,
 } from './campaign-result.ts';
 import { readOutDirectories } from './out-directories.ts';
-import { byProgress, isFinished, type CampaignIdentity, type ShardResult } from './shard-file.ts';
+import { byProgress, isFinished, listChangedFiles, type CampaignIdentity, type ShardResult } from './shard-file.ts';
 
 /** The shards that split one range of seeds, with the same code and options. */
 export interface MergedCampaign {
@@ -233,16 +233,13 @@ function chooseAttempt(attempts: readonly Attempt[], missing: string[]): Attempt
   return chosen;
 }
 
-function listChangedFiles({ loaded: one }: Attempt, { loaded: other }: Attempt): string[] {
-  return Object.keys(one).filter((name) => Object.hasOwn(other, name) && one[name] !== other[name]);
-}
-
 /** A commit stands for the build output in its repository, but says nothing about code outside of it. */
 function findOutsideChange(shards: readonly Attempt[]): string | undefined {
+  const remedy = 'delete the outdated one, and run its shard again';
   for (const [at, one] of shards.entries()) {
     for (const other of shards.slice(at + 1)) {
       const name = listChangedFiles(one, other).find((each) => each.startsWith('../'));
-      if (name !== undefined) return `${one.file} and ${other.file} ran different versions of ${name}; run one again`;
+      if (name !== undefined) return `${one.file} and ${other.file} ran different versions of ${name}; ${remedy}`;
     }
   }
   return undefined;

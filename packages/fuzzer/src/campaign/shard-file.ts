@@ -63,7 +63,7 @@ export interface ShardIdentity {
   readonly code: string;
   /** A hash of each other argument that affects the result, by its name in messages, such as `--env`. */
   readonly settings: Readonly<Record<string, string>>;
-  /** A hash of each file that the shard is known to use, by its path in the repository. Others start with `../`. */
+  /** A hash of each file that the shard is known to use, by its path from the repository's root. Never open these. */
   readonly loaded: Readonly<Record<string, string>>;
 }
 
@@ -226,21 +226,21 @@ export function writeShardFile(file: string, { result, files, ...rest }: ShardRe
   writeWithDirectory(file, formatVersionedFile(FORMAT, { ...rest, result: stored }), { flush: true });
 }
 
-/**
- * Returns the readable attempt to resume, among those whose loaded files are unchanged. Throws InputFileError if the
- * first seed ran differently.
- */
+/** Only compares the files that both have loaded, because a first seed that times out has loaded fewer. */
+export function listChangedFiles({ loaded: one }: ShardIdentity, { loaded: other }: ShardIdentity): string[] {
+  return Object.keys(one).filter((name) => Object.hasOwn(other, name) && one[name] !== other[name]);
+}
+
+/** Returns the readable attempt to resume. Throws InputFileError if the first seed ran differently. */
 export function findFurthestAttempt(
   directory: string,
   identity: ShardIdentity,
   onUnreadable: (problem: string) => void,
-  isUnchanged: (loaded: ShardIdentity['loaded']) => boolean,
 ): ShardResult | undefined {
   const own = listShardFiles(directory).filter((name) => name.startsWith(prefixOf(identity)));
   const files = own.map((name) => path.join(directory, name));
-  const attempts = [...readEach(files, readShardFile, onUnreadable).values()].filter(({ loaded }) =>
-    isUnchanged(loaded),
-  );
+  const readable = [...readEach(files, readShardFile, onUnreadable).values()];
+  const attempts = readable.filter((attempt) => listChangedFiles(attempt, identity).length === 0);
   if (attempts.some(({ campaign }) => haveDifferentRuns(campaign, identity.campaign)))
     throw new InputFileError(
       `cannot resume the shard in ${directory}, because its first seed now gives a different run. ` +

@@ -21,7 +21,7 @@ function functionsOf(resolver: Resolver): Functions {
   return functions;
 }
 
-/** Converts the `hints` in an argument from Linux's flags to this machine's. Leaves others for Node.js to reject. */
+/** Converts the `hints` in an argument from Linux's flags to this machine's. Node.js rejects invalid ones. */
 function withHostHints(options: any): unknown {
   const { hints } = options ?? {};
   const names = (['V4MAPPED', 'ALL', 'ADDRCONFIG'] as const).filter(
@@ -29,7 +29,8 @@ function withHostHints(options: any): unknown {
   );
   const sumIn = (flags: Pick<typeof dns, keyof typeof DNS_HINTS>): number =>
     names.reduce((sum, name) => sum + flags[name], 0);
-  return hints === sumIn(DNS_HINTS) && hints !== sumIn(dns) ? { ...options, hints: sumIn(dns) } : options;
+  if (names.length === 0 || hints !== sumIn(DNS_HINTS)) return options;
+  return { ...options, hints: sumIn(dns) };
 }
 
 /** Returns `dns.lookup` with the simulated process's own default result order, which Node.js stores globally. */

@@ -26,7 +26,9 @@ export function misspellsPackage(request: string, importer: string, found: strin
   for (let folder = path.dirname(importer); ; folder = path.dirname(folder)) {
     const link = path.join(folder, 'node_modules', name);
     const parts = name.startsWith('@') ? [link, path.dirname(link)] : [link];
-    if (outsideOfGuests(() => fs.existsSync(link)))
+    const target = outsideOfGuests(() => (fs.existsSync(link) ? fs.realpathSync.native(link) : undefined));
+    // An alias from `tsconfig.json` may have the name of a package, too.
+    if (target !== undefined && found.startsWith(target + path.sep))
       return !parts.every((part) => hasEntry(path.dirname(part), path.basename(part)));
     if (folder === path.dirname(folder)) return false;
   }

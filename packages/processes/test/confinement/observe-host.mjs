@@ -30,7 +30,6 @@ function useLocale(locales) {
   const values = [1234.5, 12_345n, [1234.5, date], new Float64Array([0.5]), date, date.toTemporalInstant()];
   values.push(new Temporal.PlainDate(2024, 3, 1), new Temporal.Duration(1));
   return [
-    // `PluralRules` reports `en-US` only if that is the machine's locale, and `en` otherwise.
     services.map((name) => new Intl[name](locales, optionsOf(name)).resolvedOptions().locale),
     services.map((name) => Intl[name].prototype.constructor === Intl[name]),
     values.map((value) => value.toLocaleString(locales)),

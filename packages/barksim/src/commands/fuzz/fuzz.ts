@@ -42,8 +42,8 @@ import { createProgress, withProgress, withRunProgress } from '../../output/prog
 import { printError, printHarnessError, printProblem } from '../../output/terminal.ts';
 import { entryFilesOf } from '../../project/catalog.ts';
 import { hashCode } from '../../project/code-hash.ts';
-import { LoadedFiles } from '../../project/loaded-files.ts';
 import { currentCommit } from '../../project/commit.ts';
+import { hashLoadedFiles, recordVariables } from '../../project/loaded-files.ts';
 import { runCampaignWithoutStories } from '../../runs/runs.ts';
 import { EarlyReport } from './early-report.ts';
 import { explainFailure, type ExplainOptions } from './explain-failure.ts';
@@ -116,9 +116,11 @@ export const fuzzCommand = defineCommand({
     ['$0 fuzz raft/swarm --time 10m --shard 2/4 --out shards/2', 'Run in the second of four CI jobs'],
   ],
   async execute(context, args) {
-    const wanted = readPlan(await openScenario(context, args.scenario, args), args, context);
+    const open = () => openScenario(context, args.scenario, args);
+    const [opened, variables] = args.shard === undefined ? [await open(), {}] : await recordVariables(open);
+    const wanted = readPlan(opened, args, context);
     return untilInterrupted(async (signal, leaveSummary) => {
-      const plan: FuzzPlan = { ...wanted, signal, leaveSummary };
+      const plan: FuzzPlan = { ...wanted, variables, signal, leaveSummary };
       try {
         return await fuzz(context, plan);
       } finally {
@@ -130,6 +132,8 @@ export const fuzzCommand = defineCommand({
 
 interface FuzzPlan extends OpenScenario {
   readonly args: FuzzArguments;
+  /** For a shard, the environment variables that the scenario files have read. */
+  readonly variables: Readonly<Record<string, string>>;
   /** The whole campaign's seeds, across all shards. */
   readonly seeds: SeedSequence;
   /** Whether other shards run some of the seeds. `--shard 1/1` only makes a campaign resumable. */
@@ -152,7 +156,7 @@ function readPlan(
   opened: OpenScenario,
   args: FuzzArguments,
   { prefersThisThread }: CommandContext,
-): Omit<FuzzPlan, 'signal' | 'leaveSummary'> {
+): Omit<FuzzPlan, 'variables' | 'signal' | 'leaveSummary'> {
   const { shard } = args;
   const usualCount = opened.isPrograms ? DEFAULT_PROGRAM_SEEDS : DEFAULT_SEEDS;
   const seeds = args.seeds ?? firstSeeds(args.time === undefined ? usualCount : undefined);
@@ -407,34 +411,35 @@ async function openShard({ project }: CommandContext, plan: FuzzPlan): Promise<S
   const [campaign, inputs] = await withRunProgress(terminal, 'running the first seed', identify);
   const { directory } = await findLayout(project.directory);
   const named = entryFilesOf(plan.catalogUrl);
-  const loadedFiles = new LoadedFiles(directory);
-  const identity = {
+  const store = new ShardStore(plan, {
     shard: args.shard,
     campaign,
     commit: currentCommit() ?? null,
     code: hashCode(directory, named),
     settings: hashSettings(plan),
-    loaded: loadedFiles.hashAll(named, inputs),
-  };
-  const store = new ShardStore(plan, identity, loadedFiles);
+    loaded: hashLoadedFiles(directory, named, inputs),
+  });
   const seedsRun = store.earlier?.result.seedsRun;
   if (seedsRun !== undefined)
     printProblem(terminal, `resuming the shard in ${plan.out} after ${counted(seedsRun, 'seed')}`);
-  if (store.startsOver)
-    printProblem(
-      terminal,
-      `the shard in ${plan.out} starts over, because no attempt there has the same code and options`,
-    );
+  if (store.startsOver) {
+    const problem = `the shard in ${plan.out} starts over, because no attempt there has the same code and options`;
+    printProblem(terminal, `${problem}. \`merge\` also reads the old results, so delete them if they're outdated`);
+  }
   return store;
 }
 
 /** Hashes the arguments in `ShardIdentity.settings`, because some can contain secrets. */
-function hashSettings({ terminal, args }: FuzzPlan): Record<string, string> {
+function hashSettings({ terminal, args, variables }: FuzzPlan): Record<string, string> {
   const settings: (readonly [string, unknown])[] = [
     ['its files', terminal.namedScenario && args.scenario],
     // Having a time budget changes which trials run, but its length only decides when to stop.
     ['--time', args.time !== undefined],
     ...SHARD_SETTINGS.map((name) => [`--${name}`, args[name as keyof FuzzArguments]] as const),
+    // Such a short hash shows a change, but doesn't give away a password.
+    ...Object.keys(variables)
+      .toSorted()
+      .map((name) => [`$${name}`, digestOf(variables[name]).slice(0, 4)] as const),
   ];
   const given = settings.filter(([, value]) => value !== undefined && value !== false);
   return Object.fromEntries(given.map(([name, value]) => [name, digestOf(value)]));

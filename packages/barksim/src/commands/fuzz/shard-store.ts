@@ -11,7 +11,6 @@ import {
 } from '@barksim/fuzzer';
 import { writeOrWarn } from '../../output/out-directory.ts';
 import { printProblem, type Terminal } from '../../output/terminal.ts';
-import type { LoadedFiles } from '../../project/loaded-files.ts';
 
 interface Destination {
   readonly terminal: Terminal;
@@ -23,7 +22,7 @@ interface Destination {
 
 export class ShardStore implements CheckpointStore {
   readonly earlier: ShardResult | undefined;
-  /** Whether it can't resume, although it has run before. */
+  /** Whether the shard has run before, but none of those attempts can be resumed. */
   readonly startsOver: boolean;
   /** The failure files of all attempts, by `keyOfFailure`. The campaign adds to them. */
   readonly files: Map<string, string>;
@@ -34,11 +33,9 @@ export class ShardStore implements CheckpointStore {
   readonly #file: string;
   readonly #startedAt: string;
 
-  constructor(destination: Destination, identity: ShardIdentity, loadedFiles: LoadedFiles) {
-    const onUnreadable = (problem: string): void =>
-      printProblem(destination.terminal, `${problem}. Skipping it, but \`merge\` won't pass until you delete it`);
-    this.earlier = findFurthestAttempt(destination.out, identity, onUnreadable, (each) =>
-      loadedFiles.isUnchanged(each),
+  constructor(destination: Destination, identity: ShardIdentity) {
+    this.earlier = findFurthestAttempt(destination.out, identity, (problem) =>
+      printProblem(destination.terminal, `${problem}. Skipping it, but \`merge\` won't pass until you delete it`),
     );
     this.startsOver = this.earlier === undefined && hasAttempt(destination.out, identity);
     this.files = new Map(this.earlier?.files);

@@ -79,20 +79,27 @@ it.for(['build/rare.mjs', 'ignored.mjs', 'LIMIT'])(
       import { defineScenario, nodeProcess } from 'barksim';
       import './ignored.mjs';
       const { LIMIT } = process.env;
+      const copy = { ...process.env };
       const nodes = { n: nodeProcess('./build/server.mjs', { visibleFiles: ['build'] }) };
       export default defineScenario({ name: 'built', nodes, faults: [], duration: '1s' });`;
     const server = 'setInterval(() => {}, 100);';
-    writeProject({ '.gitignore': 'build\nignored.mjs', 'built.sim.mjs': scenario, 'package.json': '{}' });
+    writeProject({
+      '.gitignore': '/build/*.mjs\nignored.mjs',
+      'build/.gitkeep': '',
+      'built.sim.mjs': scenario,
+      'package.json': '{}',
+    });
     writeProject({ 'build/server.mjs': server, 'build/rare.mjs': '', 'ignored.mjs': '' });
     execFileSync('git', ['init', '--quiet'], { cwd: workingDirectory() });
     const command = ['fuzz', 'built', '--seeds', '2', '--shard', '1/1', '--out', 'a'];
     await barksim(command);
+    vi.stubEnv('POD', 'another');
     expect((await barksim(command)).stderr).toContain('resuming');
     if (changed === 'LIMIT') vi.stubEnv(changed, '1');
     else writeProject({ [changed]: `${readProjectFile(changed)}// edited` });
     expect((await barksim(command)).stderr).toContain('starts over');
     expect((await barksim(command)).stderr).toContain('resuming');
-    expect((await barksim(['merge', 'a'])).stdout).toContain('the same shard with different code');
+    expect((await barksim(['merge', 'a'])).stdout).toContain(changed === 'LIMIT' ? 'in $LIMIT' : 'different code');
   },
 );
 
