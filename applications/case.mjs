@@ -29,6 +29,7 @@ export const DATABASE_URLS = {
  *
  * @typedef {object} Defect
  * @property {RegExp} violation matches `PROPERTY: SEEN`
+ * @property {RegExp} [consequence] matches what follows from it, which is only expected in the same seed
  * @property {string} description for the applications page
  */
 

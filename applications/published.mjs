@@ -25,6 +25,8 @@ function dynamoRequest(operation, body) {
   return { method: 'POST', headers, body: { TableName: 'words', ...body } };
 }
 
+const STAYS_DOWN = /process\/recovers: app is down/;
+
 const LEAKS_FILE = {
   violation: /process\/no-leak: app still holds the file/,
   description: 'It can leave a file open, even in plain Node.js.',
@@ -49,6 +51,13 @@ export const PUBLISHED = [
     ),
     env: { AZURITE_ACCOUNTS: `shop:${btoa('unused')}` },
     client: 'client.js',
+    defects: [
+      {
+        violation: /process\/no-crash: app exits with code 1.*Exit due to unhandled error: .*JSON/,
+        consequence: STAYS_DOWN,
+        description: 'It replaces its database without syncing it, so it may not start after a power loss.',
+      },
+    ],
   },
   {
     name: 'dynalite',
@@ -112,6 +121,13 @@ export const PUBLISHED = [
     shows: 'a flow with a function',
     app: command('node-red/red.js', `--userDir . --port ${PORT} --no-telemetry flows.json`),
     requests: [{ path: '/word' }],
+    defects: [
+      {
+        violation: /process\/no-crash: app exits with code 1.*Error loading settings file/,
+        consequence: STAYS_DOWN,
+        description: "It doesn't sync the settings file that it creates, so it may not start after a power loss.",
+      },
+    ],
   },
   {
     name: 'peer',

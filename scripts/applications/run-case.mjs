@@ -54,9 +54,13 @@ async function simulate(each, cwd, { first, count }) {
   if (ran.problem !== undefined) return { problems: [`the simulation fails: ${ran.problem}`] };
   const { problem, mismatches, violations, ...figures } = JSON.parse(ran.output);
   if (problem !== undefined) return { problems: [problem] };
-  const falseAlarms = /** @type {{ seed: string, text: string }[]} */ (violations).filter(
-    ({ text }) => !defects.some(({ violation }) => violation.test(text)),
-  );
+  const seeds = Map.groupBy(/** @type {{ seed: string, text: string }[]} */ (violations), ({ seed }) => seed);
+  const falseAlarms = [...seeds.values()].flatMap((ofSeed) => {
+    const hit = defects.filter(({ violation }) => ofSeed.some(({ text }) => violation.test(text)));
+    return ofSeed.filter(
+      ({ text }) => !hit.some((defect) => defect.violation.test(text) || defect.consequence?.test(text)),
+    );
+  });
   return {
     problems: [
       ...(mismatches.length > 0 ? [`these seeds aren't deterministic: ${mismatches.join(', ')}`] : []),
@@ -65,7 +69,7 @@ async function simulate(each, cwd, { first, count }) {
     figures: {
       server: nameServer(each),
       seeds: count,
-      defectSeeds: violations.length - falseAlarms.length,
+      defectSeeds: [...seeds.values()].filter((ofSeed) => ofSeed.some((each) => !falseAlarms.includes(each))).length,
       ...figures,
     },
   };
