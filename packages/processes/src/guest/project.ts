@@ -8,7 +8,6 @@ import { REFUSED } from '@barksim/sim-core';
 import { projectMap } from '../current-project.ts';
 import { memoize } from '../memoize.ts';
 import { overlayOf, toProjectPath, type Build } from '../paths/build-overlay.ts';
-import { hasEntry } from '../paths/exact-names.ts';
 import { standingOf } from '../paths/git-files.ts';
 import { Mounts, type Mount } from '../paths/mounts.ts';
 import { isInside, toSimulatedPath } from '../paths/paths.ts';
@@ -17,6 +16,7 @@ import { noteInput } from '../paths/real-inputs.ts';
 import { INSTALLED, Visibility } from '../paths/visibility.ts';
 import { isBarksimBuild } from '../program-files.ts';
 import { outsideOfGuests } from './current-guest.ts';
+import { hasEntry } from './exact-names.ts';
 
 /** A simulated process's initial working directory. */
 export const WORKING_DIRECTORY = '/app';

@@ -2,8 +2,8 @@
 import path from 'node:path';
 import { projectMap } from '../current-project.ts';
 import { outsideOfGuests } from '../guest/current-guest.ts';
+import { misspellsPackage } from '../guest/exact-names.ts';
 import { toProjectPath } from '../paths/build-overlay.ts';
-import { misspellsPackage } from '../paths/exact-names.ts';
 import { isInSameProject } from '../paths/project-boundary.ts';
 import { noteInput } from '../paths/real-inputs.ts';
 import { findModule } from './find-module.ts';

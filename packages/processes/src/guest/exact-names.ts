@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { ignoringErrors } from '../cache-directory.ts';
 import { projectMap } from '../current-project.ts';
-import { outsideOfGuests } from '../guest/current-guest.ts';
+import { outsideOfGuests } from './current-guest.ts';
 
 const PACKAGE_NAME = /^(?:@[^/]+\/)?\w[^/:]*(?=\/|$)/;
 
