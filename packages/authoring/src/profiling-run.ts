@@ -146,8 +146,7 @@ class ActivityRecorder {
       };
       const watchTimer = (site: string, delay: Micros): (() => void) => {
         const name = `${node.program.kind} ${site}`;
-        const timer = this.#timers.get(name) ?? { delays: [], isTimeout: false };
-        this.#timers.set(name, timer);
+        const timer = this.#timers.getOrInsert(name, { delays: [], isTimeout: false });
         timer.delays.push(delay);
         moments.push({ atMicros: host.clock.monotonic(), timer });
         return () => void (timer.isTimeout = true);

@@ -36,14 +36,10 @@ export class Histories {
   }
 
   #add(records: readonly OperationRecord[]): number {
-    const key = encode(records);
-    let number = this.#numbers.get(key);
-    if (number === undefined) {
-      number = this.#histories.push(records) - 1;
-      this.#numbers.set(key, number);
+    return this.#numbers.getOrInsertComputed(encode(records), () => {
       this.#continued.push(new Map());
-    }
-    return number;
+      return this.#histories.push(records) - 1;
+    });
   }
 
   #apply(records: readonly OperationRecord[], client: NodeId, step: HistoryStep): readonly OperationRecord[] {

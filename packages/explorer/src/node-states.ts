@@ -306,12 +306,8 @@ export class NodeStates {
 
   #numberOf(from: NodeId, to: NodeId, message: Typed): number {
     const text = encode(message);
-    const key = `${from}>${to} ${text}`;
-    const known = this.#messageNumbers.get(key);
-    if (known !== undefined) return known;
-    const number = this.messages.push({ from, to, type: message.type, text }) - 1;
-    this.#messageNumbers.set(key, number);
-    return number;
+    const add = (): number => this.messages.push({ from, to, type: message.type, text }) - 1;
+    return this.#messageNumbers.getOrInsertComputed(`${from}>${to} ${text}`, add);
   }
 }
 

@@ -26,17 +26,12 @@ export function watchFields(checkers: readonly Checker[], groupOf: (node: NodeId
   let isDisturbed = false;
 
   function fieldsOf(node: NodeId): GroupFields {
-    const group = groupOf(node);
-    if (!groups.has(group)) groups.set(group, { read: new Set(), known: new Set() });
-    return groups.get(group)!;
+    return groups.getOrInsertComputed(groupOf(node), () => ({ read: new Set(), known: new Set() }));
   }
 
   function watchNode(node: NodeView): NodeView {
     const { read } = fieldsOf(node.id);
-    function watchState(state: object): object {
-      if (!watchedStates.has(state)) watchedStates.set(state, recordMissing(state, read));
-      return watchedStates.get(state)!;
-    }
+    const watchState = (state: object) => watchedStates.getOrInsertComputed(state, () => recordMissing(state, read));
     const withState = new Proxy(node, {
       get: (_, key: keyof NodeView) =>
         key === 'state' && node.state?.constructor === Object ? watchState(node.state) : node[key],

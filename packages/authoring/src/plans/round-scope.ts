@@ -120,8 +120,7 @@ function limitsOfOwnDraw(definition: Definition, plan: Plan, endMicros: number):
 
 function sampleOf(definition: Definition): readonly DrawnRun<unknown>[] {
   const draw = (_: unknown, seed: number): DrawnRun<unknown> => definition.drawRun(new SeededStreams(`${seed}`));
-  if (!samples.has(definition)) samples.set(definition, Array.from({ length: SAMPLE_SEEDS }, draw));
-  return samples.get(definition)!;
+  return samples.getOrInsertComputed(definition, () => Array.from({ length: SAMPLE_SEEDS }, draw));
 }
 
 /**

@@ -40,8 +40,7 @@ export function describeUntried(
 ): string | undefined {
   const wasTried = (kind: string): boolean => `effect/${kind}` in coverage || `call-fault/${kind}` in coverage;
   const wordsByReason = new Map<string, string[]>();
-  const add = (reason: string, words: string) =>
-    wordsByReason.set(reason, [...(wordsByReason.get(reason) ?? []), words]);
+  const add = (reason: string, words: string) => wordsByReason.getOrInsert(reason, []).push(words);
   const limited = `limited by \`faults.${allowed.limitOption}\``;
   for (const { kind, words } of DEFAULT_FAULTS) {
     if (words === undefined || wasTried(kind) || !isMeaningful(kind, nodes)) continue;

@@ -4,7 +4,6 @@ import { MAX_DEPTH, tooDeep } from '../history/malformed-history.ts';
 
 /** Matches numbers that might lose precision as doubles. A false match inside a string only costs time. */
 const MAY_BE_ROUNDED = /(?:^|[\s:,[])-?(?:[\d.]{16}|[\d.]+[eE])/;
-const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/g;
 
 /**
  * Parses JSON that starts at the given line of a file. Returns undefined if the text is not JSON, and throws
@@ -22,15 +21,7 @@ export function tryJson(text: string, line = 1): unknown {
 /** Like JSON.parse, but if any number might lose precision, passes every number's source text to `readNumber`. */
 export function parseExactJson(text: string, readNumber: (literal: string) => unknown): unknown {
   if (!MAY_BE_ROUNDED.test(text)) return JSON.parse(text);
-  // Numbers become strings with the prefix `n`, so that JSON.parse leaves them alone. Strings get the prefix `t`.
-  const marked = text.replace(STRING_OR_NUMBER, (token) =>
-    token.startsWith('"') ? `"t${token.slice(1)}` : `"n${token}"`,
-  );
-  return JSON.parse(marked, (_key, value: unknown) => {
-    if (typeof value === 'string') return value.startsWith('t') ? value.slice(1) : readNumber(value.slice(1));
-    if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
-    return Object.fromEntries(Object.entries(value).map(([name, held]) => [name.slice(1), held]));
-  });
+  return JSON.parse(text, (_key, value, { source }) => (typeof value === 'number' ? readNumber(source!) : value));
 }
 
 function checkDepth(text: string, firstLine: number): void {

@@ -45,12 +45,7 @@ function requiredOrder(
   const required: OrderEdge[] = [];
   /** The visible writes to each key. */
   const visible = new Map<string, Set<number>>();
-  const addVisible = (write: number): void => {
-    const { key } = nodes[write]!;
-    const known = visible.get(key);
-    if (known === undefined) visible.set(key, new Set([write]));
-    else known.add(write);
-  };
+  const addVisible = (write: number) => visible.getOrInsertComputed(nodes[write]!.key, () => new Set()).add(write);
   for (const node of client) {
     const { isWrite, key, from } = nodes[node]!;
     if (isWrite) {

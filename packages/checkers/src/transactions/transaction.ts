@@ -51,8 +51,7 @@ export function indexWrites(transactions: readonly Transaction[], write: 'w' | '
   for (const [by, { steps, outcome }] of transactions.entries()) {
     const writes = steps.filter(({ f }) => f === write);
     for (const [key, ofKey] of Map.groupBy(writes, (step) => canonicalText(step.key))) {
-      const versions = index.get(key) ?? new Map<string, Write>();
-      index.set(key, versions);
+      const versions = index.getOrInsertComputed(key, () => new Map());
       for (const step of ofKey) {
         const version = canonicalText(step.value);
         // A retry may write the same value as the attempt that was aborted.

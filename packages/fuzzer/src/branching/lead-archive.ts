@@ -73,8 +73,7 @@ export class LeadArchive {
     const { drawn: _drawn, liveness: _liveness, ...plan } = report.plan;
     const eventsPerSecond = (report.events * SECOND) / (report.simulatedMicros + 1);
     for (const [rule, ofRule] of groupBreaks(report.brokenRules, afterMicros)) {
-      const known = this.#rules.get(rule) ?? { uses: 0, leads: [] };
-      this.#rules.set(rule, known);
+      const known = this.#rules.getOrInsert(rule, { uses: 0, leads: [] });
       known.uses += 1;
       for (const each of new Set([ofRule[0]!, this.#random.pick(ofRule)]))
         this.#keep(known.leads, { ...each, ...origin, seed: report.seed, plan, eventsPerSecond, tries: 0 });
@@ -122,8 +121,7 @@ function groupBreaks(breaks: readonly BrokenRule[], afterMicros: Micros): Map<st
     if (each.atMicros <= afterMicros) continue;
     const isShared = previous.node !== each.node && each.eventIndex - previous.eventIndex < RECENT_EVENTS;
     const name = isShared ? `${each.rule}, by several nodes` : each.rule;
-    if (!groups.has(name)) groups.set(name, []);
-    groups.get(name)!.push(each);
+    groups.getOrInsert(name, []).push(each);
   }
   return groups;
 }

@@ -10,12 +10,7 @@ export interface ValueDifference {
 }
 
 export function differencesBetween(first: unknown, second: unknown, limit: number): ValueDifference[] {
-  const found: ValueDifference[] = [];
-  for (const difference of compare(first, second, '')) {
-    found.push(difference);
-    if (found.length === limit) break;
-  }
-  return found;
+  return compare(first, second, '').take(limit).toArray();
 }
 
 function* compare(first: unknown, second: unknown, path: string): Generator<ValueDifference> {

@@ -17,7 +17,7 @@ export function groupSavedFailures(directory: string): Map<string, string[]> {
   const groups = new Map<string, string[]>();
   for (const file of filesIn(directory).filter(isShrunkFile)) {
     const name = scenarioOf(file);
-    if (typeof name === 'string') groups.set(name, [...(groups.get(name) ?? []), file]);
+    if (typeof name === 'string') groups.getOrInsert(name, []).push(file);
   }
   return groups;
 }

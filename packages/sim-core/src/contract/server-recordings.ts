@@ -34,8 +34,7 @@ export class ServerRecordings {
   }
 
   open<T extends ServerRecording>(node: string, create: (saved: string | undefined, run: object) => T): T {
-    if (!this.#open.has(node)) this.#open.set(node, create(this.#saved[node], this));
-    return this.#open.get(node) as T;
+    return this.#open.getOrInsertComputed(node, () => create(this.#saved[node], this)) as T;
   }
 
   /** Whether the saved replies didn't cover the run, so that it had to query a real server. */

@@ -70,9 +70,7 @@ export class SimPageCache implements PageCache {
     const write = kind === FILE_WRITE && this.#failedFiles.has(file) ? widenToPages(given) : given;
     this.#nextNumber += 1;
     this.length += 1;
-    const writes = this.#dirty.get(file);
-    if (writes === undefined) this.#dirty.set(file, [write]);
-    else writes.push(write);
+    this.#dirty.getOrInsert(file, []).push(write);
   }
 
   /** Returns the dirty writes, oldest first. */

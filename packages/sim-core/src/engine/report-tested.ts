@@ -80,8 +80,7 @@ function activityByGroup(world: World): Tested['nodes'] {
   for (const record of history.operations) recorded[record.client]!.push(record);
   const groups = new Map<string, Record<string, NodeActivity>>();
   for (const { id, name, program, nodeKind, bootCount, disk } of nodes) {
-    const group = groups.get(program.kind) ?? {};
-    groups.set(program.kind, group);
+    const group = groups.getOrInsert(program.kind, {});
     group[name] = {
       boots: bootCount,
       operations: countOperations(world, recorded[id]!),
@@ -97,9 +96,8 @@ function countOperations({ historyUse }: World, records: readonly OperationRecor
   const kinds = new Map<string, Record<string, number>>();
   for (const { operation, outcome } of records) {
     const kind = String(historyUse?.kindOf(operation) ?? operation?.f ?? 'operation');
-    const outcomes = kinds.get(kind);
-    if (outcomes === undefined) kinds.set(kind, { [outcome]: 1 });
-    else outcomes[outcome] = (outcomes[outcome] ?? 0) + 1;
+    const outcomes = kinds.getOrInsert(kind, {});
+    outcomes[outcome] = (outcomes[outcome] ?? 0) + 1;
   }
   return Object.fromEntries(kinds);
 }

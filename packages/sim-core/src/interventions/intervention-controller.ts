@@ -62,8 +62,7 @@ export class InterventionController {
     const { on } = intervention;
     const end = on.lastIndexOf(' ');
     const name = on.slice(0, end);
-    const occurrences = this.#occurrences.get(name) ?? { count: 0, single: new Map(), every: undefined };
-    this.#occurrences.set(name, occurrences);
+    const occurrences = this.#occurrences.getOrInsert(name, { count: 0, single: new Map(), every: undefined });
     if (on.endsWith('*')) occurrences.every = intervention;
     else occurrences.single.set(Number(on.slice(end + 2)), intervention);
   }

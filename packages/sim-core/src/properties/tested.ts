@@ -89,6 +89,7 @@ export class CountSum<Tree extends object> {
 
 /** Cache of `effect/<kind>` names. A lossy link counts its effect thousands of times. */
 const effectNames = new Map<string, string>();
+const nameEffect = (kind: string): string => `effect/${kind}`;
 
 /** The counters for a run in progress. */
 export class Tally {
@@ -110,16 +111,11 @@ export class Tally {
 
   /** Counts one effect of a fault of this kind. Coverage reports it as `effect/<kind>`. */
   countEffect(kind: string): void {
-    let name = effectNames.get(kind);
-    if (name === undefined) {
-      name = `effect/${kind}`;
-      effectNames.set(kind, name);
-    }
-    this.sometimes(name);
+    this.sometimes(effectNames.getOrInsertComputed(kind, nameEffect));
   }
 
   effectsOf(kind: string): number {
-    return this.coverage.get(`effect/${kind}`) ?? 0;
+    return this.coverage.get(nameEffect(kind)) ?? 0;
   }
 
   /** Records that a check ran. Pass a count of 0 to just declare the check. */
@@ -129,9 +125,8 @@ export class Tally {
 
   /** Counts a new request as unanswered, and returns a function that updates its outcome. */
   countRequest(from: NodeId, target: string): (outcome: string) => void {
-    const targets = this.#requests.get(from) ?? new Map<string, Map<string, number>>();
-    const outcomes = targets.get(target) ?? new Map<string, number>();
-    this.#requests.set(from, targets.set(target, outcomes));
+    const targets = this.#requests.getOrInsertComputed(from, () => new Map());
+    const outcomes = targets.getOrInsertComputed(target, () => new Map());
     let counted = NO_RESPONSE;
     increase(outcomes, counted);
     return (outcome) => {

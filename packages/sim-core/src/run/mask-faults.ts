@@ -9,10 +9,7 @@ type RunFaults = Pick<RunReport, 'plan' | 'faultsFired'>;
 export function maskFaults({ plan, faultsFired }: RunFaults, secrets: Secrets): RunFaults {
   // The shrinker compares the lists by identity, so each fault gets only one copy.
   const copies = new Map<Fault, Fault>();
-  const copyOf = (fault: Fault): Fault => {
-    if (!copies.has(fault)) copies.set(fault, maskFault(fault, secrets));
-    return copies.get(fault)!;
-  };
+  const copyOf = (fault: Fault): Fault => copies.getOrInsertComputed(fault, () => maskFault(fault, secrets));
   const drawn = plan.drawn && { ...plan.drawn, faults: plan.drawn.faults.map(copyOf) };
   return {
     plan: { ...plan, faults: plan.faults.map(copyOf), ...(drawn && { drawn }) },

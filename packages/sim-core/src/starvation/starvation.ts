@@ -93,14 +93,11 @@ export class StarvationWatch {
   }
 
   #between(from: string, to: string, type: string): Traffic {
-    const key = JSON.stringify([from, to, type]);
-    if (!this.#traffic.has(key)) this.#traffic.set(key, { sent: 0, delivered: 0, drops: {} });
-    return this.#traffic.get(key)!;
+    return this.#traffic.getOrInsert(JSON.stringify([from, to, type]), { sent: 0, delivered: 0, drops: {} });
   }
 
   #step(node: string, text: string, atMicros: Micros): void {
-    const steps = this.#steps.get(node) ?? [];
-    this.#steps.set(node, steps);
+    const steps = this.#steps.getOrInsert(node, []);
     steps.push({ text, atMicros });
     if (steps.length > 2 * STEPS_KEPT) steps.splice(0, STEPS_KEPT);
   }

@@ -75,13 +75,12 @@ export class CauseFinder {
       if (node?.nodeKind.inspector.whenSet !== undefined)
         this.#moments.set(`${line.node}/${node.clock.monotonic(line.atMicros)}`, line.i);
     } else if (line.kind === 'send' && typeof line.data === 'object' && line.data !== null) {
-      const sends = this.#sends.get(line.data) ?? [];
+      const sends = this.#sends.getOrInsert(line.data, []);
       const { i: index, from, to, type } = line;
       // Add 1, because a send is traced before it is counted.
       const on = from === to ? undefined : this.#nameOf(`${from}>${to} ${type}`, 1);
       sends.push({ index, from, to, on });
       if (sends.length > SENDS_KEPT) sends.shift();
-      this.#sends.set(line.data, sends);
     }
   }
 

@@ -97,8 +97,7 @@ export function findCheckedValues(timeline: Timeline, index: number): Map<NodeId
   view.stateOf = (node) => {
     // The first violation is the one to explain.
     if (world.results.findings.firstViolation !== null) return stateOf(node);
-    if (!watchers.has(node)) watchers.set(node, new StateWatcher(stateOf(node)));
-    return watchers.get(node)!.state;
+    return watchers.getOrInsertComputed(node, () => new StateWatcher(stateOf(node))).state;
   };
   try {
     timeline.advance(world, index);

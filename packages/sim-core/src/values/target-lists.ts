@@ -6,13 +6,9 @@ import type { NodeId } from './ids.ts';
 const MAX_SEARCHED = 32;
 
 const indexes = new WeakMap<readonly Target[], ReadonlySet<Target>>();
+const toIndex = (targets: readonly Target[]): ReadonlySet<Target> => new Set(targets);
 
 export function isAmong(targets: readonly Target[], node: NodeId): boolean {
   if (targets.length <= MAX_SEARCHED) return targets.includes(node);
-  let index = indexes.get(targets);
-  if (index === undefined) {
-    index = new Set(targets);
-    indexes.set(targets, index);
-  }
-  return index.has(node);
+  return indexes.getOrInsertComputed(targets, toIndex).has(node);
 }

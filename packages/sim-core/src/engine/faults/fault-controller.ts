@@ -93,8 +93,7 @@ export class FaultController {
 
   /** Memoizes a value that depends only on the fault and the seed. Checkpoints omit these values. */
   derive<Value>(fault: FaultWindow, compute: () => Value): Value {
-    if (!this.#derived.has(fault)) this.#derived.set(fault, compute());
-    return this.#derived.get(fault) as Value;
+    return this.#derived.getOrInsertComputed(fault, compute) as Value;
   }
 
   scheduleAll(): void {

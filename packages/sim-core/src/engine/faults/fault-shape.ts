@@ -43,8 +43,7 @@ export function faultSchema(kinds: FaultEffects): s.Schema {
     const definition = kinds.get(fault?.kind);
     if (definition === undefined)
       return s.both(NO_TRIGGER, s.fields({ kind: s.oneOf([...kinds.keys()] as string[]) }, {}, s.anything));
-    if (!schemas.has(definition)) schemas.set(definition, schemaOf(definition));
-    return schemas.get(definition)!;
+    return schemas.getOrInsertComputed(definition, schemaOf);
   });
 }
 
