@@ -1,5 +1,5 @@
 /** Finds the first impossible result in a history. */
-import { byReturn, isPending, type Operation } from './history/operation.ts';
+import { completedInOrder, isPending, type Operation } from './history/operation.ts';
 import type { Specification } from './models/specification.ts';
 import { checkHistory } from './registers/check-registers.ts';
 import type { LinearizabilityOptions, LinearizabilityVerdict } from './linearizability/check-linearizability.ts';
@@ -47,7 +47,7 @@ export function findFirstViolation<Item extends Timed, Verdict extends PrefixVer
 ): Verdict {
   let first = check(operations);
   if (first.verdict !== 'violation' || isPending(first.blocked)) return first;
-  const responses = operations.filter((operation) => !isPending(operation)).sort(byReturn);
+  const responses = completedInOrder(operations);
   const countUpTo = ({ returnedOrder }: Timed): number =>
     responses.findLastIndex((response) => response.returnedOrder <= returnedOrder) + 1;
   // A binary search over the number of responses.

@@ -5,7 +5,7 @@ export { chartHistory } from './chart/chart-file.ts';
 export type { ChartBar, HistoryChart } from './chart/history-chart.ts';
 export { parseExactJson, tryJson } from './readers/exact-json.ts';
 export { describeCall, describeOperation, describeValue } from './history/describe-operation.ts';
-export { byReturn } from './history/operation.ts';
+export { byReturn, completedInOrder } from './history/operation.ts';
 export type { CheckFileOptions } from './check-file/check-file.ts';
 export type { CheckReport, ModelRow } from './check-file/check-report.ts';
 export { HISTORY_FORMATS } from './check-file/history-format.ts';

@@ -4,6 +4,7 @@ import {
   byReturn,
   checkHistory,
   checkTransactions,
+  completedInOrder,
   LIST_FLOW,
   LIST_TRANSACTIONS,
   TRANSACTION_LEVELS,
@@ -93,8 +94,7 @@ function checkSequentialOrder(operations: readonly Operation[], model: Specifica
   const { holds, explanation = '', witness = [] } = table.find((row) => row.model === 'sequential')!;
   if (holds === 'yes') return { verdict: 'ok' };
   if (holds === 'unknown') return { verdict: 'unknown', reason: explanation };
-  const completed = witness.filter((operation) => !isPending(operation));
-  return { verdict: 'violation', explanation, witness, blocked: completed.sort(byReturn).at(-1)! };
+  return { verdict: 'violation', explanation, witness, blocked: completedInOrder(witness).at(-1)! };
 }
 
 /**

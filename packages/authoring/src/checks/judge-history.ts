@@ -5,6 +5,7 @@
 import { IMPOSSIBLE, isPending, type Operation, type Specification } from '@barksim/checkers';
 import {
   byReturn,
+  completedInOrder,
   describeCall,
   describeOperation,
   findFirstViolation,
@@ -103,8 +104,7 @@ export function judgeHistory(view: WorldView, checker: HistoryChecker): Finding 
   if (verdict.verdict === 'ok') return undefined;
   if (verdict.verdict === 'unknown') return { seen: verdict.reason, isUndecided: true };
   const { explanation, witness } = verdict;
-  const completed = witness.filter((operation) => !isPending(operation));
-  const last = completed.sort(byReturn).at(-1);
+  const last = completedInOrder(witness).at(-1);
   if (last === undefined) return { seen: explanation };
   const involved = history.operations.filter(({ id }) => witness.some((one) => one.id === id));
   const nodes = [...new Set(involved.map(({ client }) => client))];

@@ -1,7 +1,7 @@
 /** Checks a transactional history against a consistency model or an isolation level. */
 import { findFirstViolation } from '../check-prefixes.ts';
 import { MalformedHistory } from '../history/malformed-history.ts';
-import { byReturn, isPending } from '../history/operation.ts';
+import { completedInOrder } from '../history/operation.ts';
 import { findMalformedReply, toTransactions } from '../readers/to-transactions.ts';
 import { checkListAppend, checkReadWriteRegister, type AnomalyReport } from '../transactions/check-anomalies.ts';
 import { CONSISTENCY_MODELS, forbids, LIST_APPEND_LEVELS } from '../transactions/consistency-models.ts';
@@ -66,11 +66,7 @@ function checkerFor(dataType: TransactionModel, level: string, options: CheckFil
 /** Returns an anomaly of the shortest prefix that has one. A file without times has no prefixes. */
 function findFirstAnomaly(transactions: readonly Transaction[], report: AnomalyReport, check: CheckAnomalies): Anomaly {
   const first = findFirstViolation(transactions, (prefix) => {
-    const blocked =
-      prefix
-        .filter((each) => !isPending(each))
-        .sort(byReturn)
-        .at(-1) ?? prefix[0]!;
+    const blocked = completedInOrder(prefix).at(-1) ?? prefix[0]!;
     // Later transactions stay in the history, or a read of their writes would look like garbage.
     const asOfThen = (each: Transaction) => (each.returnedOrder > blocked.returnedOrder ? withoutReply(each) : each);
     const { verdict, anomalies } = prefix === transactions ? report : check(transactions.map(asOfThen));

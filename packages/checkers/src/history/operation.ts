@@ -50,3 +50,8 @@ export function byInvocation(left: Pick<Operation, 'invokedOrder'>, right: Pick<
 export function byReturn(left: Pick<Operation, 'returnedOrder'>, right: Pick<Operation, 'returnedOrder'>): number {
   return left.returnedOrder - right.returnedOrder;
 }
+
+/** Returns the completed operations, ordered by when they returned. */
+export function completedInOrder<Item extends Pick<Operation, 'returnedOrder'>>(operations: readonly Item[]): Item[] {
+  return operations.filter((operation) => !isPending(operation)).sort(byReturn);
+}

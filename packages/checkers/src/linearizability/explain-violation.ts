@@ -10,7 +10,7 @@
 import { canonicalText } from '../history/canonical-text.ts';
 import { countLeading } from '../history/count-leading.ts';
 import { describeValue, describeWithoutKey, listAlternatives } from '../history/describe-operation.ts';
-import { byReturn, isPending, type Operation } from '../history/operation.ts';
+import { completedInOrder, type Operation } from '../history/operation.ts';
 import type { Specification } from '../models/specification.ts';
 import type { ObjectModel } from './interned-model.ts';
 import type { LinearizationSearch } from './linearization-search.ts';
@@ -76,7 +76,7 @@ export class Explainer {
       const statesMet = search.statesMet.map((state) => model.valueOf(state));
       return { blocked: operations[search.blockedOperation]!, statesMet };
     }
-    const completed = operations.filter((operation) => !isPending(operation)).sort(byReturn);
+    const completed = completedInOrder(operations);
     const mayHaveOrder = (at: number): boolean =>
       !this.#hasNoOrder(this.#openPrefixOf(operations, completed[at]!), [this.#specification.initial]);
     return { blocked: completed[countLeading(completed.length - 1, mayHaveOrder)]!, statesMet: undefined };

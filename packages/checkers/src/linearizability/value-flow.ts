@@ -4,7 +4,7 @@
  * have to try every order. A history that passes can still be incorrect.
  */
 import { addToGroup } from '../history/add-to-group.ts';
-import { byInvocation, byReturn, isPending, type Operation } from '../history/operation.ts';
+import { byInvocation, completedInOrder, isPending, type Operation } from '../history/operation.ts';
 import { count, describeWithoutKey, listAlternatives } from '../history/describe-operation.ts';
 import type { ValueFlow } from '../models/specification.ts';
 
@@ -18,10 +18,7 @@ export interface Contradiction {
 }
 
 export function contradiction(operations: readonly Operation[], explanation: string): Contradiction {
-  const blocked = operations
-    .filter((operation) => !isPending(operation))
-    .sort(byReturn)
-    .at(-1)!;
+  const blocked = completedInOrder(operations).at(-1)!;
   return { blocked, witness: operations.toSorted(byInvocation), explanation };
 }
 
@@ -36,7 +33,7 @@ export function findUnexplainedResult(operations: readonly Operation[], flow: Va
   const lost = findLostValue(operations, flow, producers);
   if (lost !== undefined) return lost;
   const consumers = new Map<unknown, Operation[]>();
-  const completed = operations.filter((operation) => !isPending(operation)).sort(byReturn);
+  const completed = completedInOrder(operations);
   for (const operation of completed) {
     for (const value of flow.requires(operation)) {
       const consuming = flow.removes ? addToGroup(consumers, value, operation) : [operation];
@@ -69,7 +66,7 @@ function findLostValue(
   const removed = new Set(operations.flatMap((operation) => mayRemove?.(operation) ?? []));
   // Each of these may have consumed any one value.
   const pendingRemovals = operations.filter((each) => removes && isPending(each) && produces(each)!.length === 0);
-  for (const operation of operations.filter((each) => !isPending(each)).sort(byReturn)) {
+  for (const operation of completedInOrder(operations)) {
     const shown = shows(operation);
     if (shown === undefined) continue;
     const missing: Operation[] = [];

@@ -3,7 +3,7 @@ import type { HistoryVerdict } from '../check-prefixes.ts';
 import { canonicalText } from '../history/canonical-text.ts';
 import { describeOperation, describeValue } from '../history/describe-operation.ts';
 import { malformedOperation } from '../history/malformed-history.ts';
-import { byInvocation, byReturn, isPending, type Operation } from '../history/operation.ts';
+import { byInvocation, completedInOrder, isPending, type Operation } from '../history/operation.ts';
 import type { Specification, ValueFlow } from '../models/specification.ts';
 import { decideListAppend } from './check-anomalies.ts';
 import { forbids, type TransactionLevel } from './consistency-models.ts';
@@ -68,8 +68,7 @@ export function checkTransactions(
     .filter(({ name }) => forbids(level, name))
     .sort((one, other) => one.transactions.length - other.transactions.length);
   if (anomaly === undefined) return { verdict: 'ok' };
-  const completed = operations.filter((each) => !isPending(each));
-  const blocked = completed.sort(byReturn).at(-1)!;
+  const blocked = completedInOrder(operations).at(-1)!;
   const ids = new Set(anomaly.transactions.map(({ id }) => id));
   const witness = [...operations, ...refused].filter((each) => ids.has(each.id) || each === blocked).sort(byInvocation);
   const revealed = ids.has(blocked.id) ? '' : ` The reads of op${blocked.id} revealed this.`;
