@@ -22,4 +22,3 @@ export { planFirstOutage, planOutages } from './random-faults/focused/lasting-ou
 export { drawMinorityOutages } from './random-faults/outage-chains.ts';
 export type { Dependency, FaultTargets, LongTimers, MemberGroup } from './random-faults/fault-targets.ts';
 export type { ActivityProfile } from './random-faults/profile.ts';
-export { moveFaults } from './simplifications.ts';

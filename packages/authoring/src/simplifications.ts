@@ -1,5 +1,6 @@
 /** Ways for the shrinker to simplify a run: fewer nodes, simpler settings and a shorter duration. */
 import type { Fault, Micros, Plan, Simplification } from '@barksim/sim-core';
+import { moveFaults } from '@barksim/sim-core/internal';
 import { EARLIEST_PHASE_MICROS } from './checks/liveness.ts';
 import type { ClusterFor } from './cluster.ts';
 
@@ -39,16 +40,8 @@ export function simplifySettings<Settings = any>(
 export function startFaultsEarlier(share: number): Simplification {
   return ({ faults, ...plan }) => {
     const byMicros = Math.floor(share * Math.min(...faults.map(({ at }) => at)));
-    return { ...plan, faults: moveFaults(faults, -byMicros) };
+    return { ...plan, faults: moveFaults(faults, (time) => time - byMicros) };
   };
-}
-
-/** Returns the faults shifted in time by `byMicros`, which may be negative. */
-export function moveFaults(faults: readonly Fault[], byMicros: Micros): Fault[] {
-  return faults.map((fault) => {
-    const { at, until } = fault as { at: Micros; until?: Micros };
-    return { ...fault, at: at + byMicros, ...(until !== undefined && { until: until + byMicros }) } as Fault;
-  });
 }
 
 /**

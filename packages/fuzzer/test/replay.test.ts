@@ -1,9 +1,9 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { failureOf, recordTrail, runSeed, type Failure, type RunReport, type Scenario } from '@barksim/sim-core';
+import { timesOf } from '@barksim/sim-core/internal';
 import { findDivergence } from '../src/divergence/find-divergence.ts';
 import { replayFailure } from '../src/failure/replay-failure.ts';
 import { similarRuns, type SimilarRun } from '../src/failure/similar-runs.ts';
-import { timesOf } from '../src/fault-times.ts';
 import { tokenRing } from './support/token-ring.mjs';
 
 let failure: Failure;

@@ -33,6 +33,7 @@ export { INTERVENTIONS } from './interventions/intervention.ts';
 export { LINK_OPTIONS } from './network/network-options.ts';
 export { ACTIVITY_KINDS, groupByEvent } from './trace/tracer.ts';
 export { announcePreparation, listenToPreparations } from './run/preparations.ts';
+export { moveFaults, timesOf } from './faults/fault-times.ts';
 export { checkFaults } from './engine/faults/check-fault.ts';
 export { IncrementalCopier } from './plain-data/incremental-copier.ts';
 export { nameRoute } from './engine/exchanges.ts';

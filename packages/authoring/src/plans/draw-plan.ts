@@ -13,6 +13,7 @@ import {
   type Profile,
   type RandomStreams,
 } from '@barksim/sim-core';
+import { moveFaults } from '@barksim/sim-core/internal';
 import { checkSupport } from '../check-options.ts';
 import { areProcesses, serversOf } from '../checks/kit.ts';
 import { drawsPhase, withPhase } from '../checks/liveness.ts';
@@ -22,7 +23,7 @@ import { drawFileFaults, drawRunFaults } from '../random-faults/draw-run-faults.
 import { withSurvivors } from '../random-faults/draw-survivors.ts';
 import type { KnownProtocol } from '../random-faults/steering.ts';
 import { BOOT_MICROS, findFaultsStart, isAllowedInKit, roundScopeOf, survivorOptionsOf } from './round-scope.ts';
-import { lastFaultEndMicros, moveFaults } from '../simplifications.ts';
+import { lastFaultEndMicros } from '../simplifications.ts';
 import type { FaultTargets } from '../random-faults/fault-targets.ts';
 
 const LATE_CALLS: Micros = 4 * SECOND;
@@ -158,7 +159,7 @@ function drawKinds(definition: Definition, plan: Plan, streams: RandomStreams, p
   const run = { allowed: faults, targets, profile, protocol, survivors, findRoundScope };
   const { timed, triggers, rounds } = drawRunFaults(streams, run, purpose);
   const drawn = {
-    faults: moveFaults(timed, startMicros),
+    faults: moveFaults(timed, (time) => time + startMicros),
     ...(rounds && { rounds }),
     triggers: startMicros === 0 ? triggers : triggers.map((trigger) => ({ ...trigger, fromMicros: startMicros })),
   };
@@ -169,7 +170,7 @@ function drawKinds(definition: Definition, plan: Plan, streams: RandomStreams, p
   return {
     ...withSurvivors(streams, drawn, survivors),
     atBoot: mayDisruptBoot ? surviving(atBoot) : [],
-    unprofiled: surviving(moveFaults(unprofiled, startMicros)),
+    unprofiled: surviving(moveFaults(unprofiled, (time) => time + startMicros)),
   };
 }
 

@@ -21,6 +21,7 @@ import {
   type RunReport,
   type Scenario,
 } from '@barksim/sim-core';
+import { timesOf } from '@barksim/sim-core/internal';
 import { SEEDS } from '../seed-options.ts';
 import { applyChange, groupOf } from '../simpler-plan.ts';
 import { LeadArchive, type Lead } from './lead-archive.ts';
@@ -211,7 +212,7 @@ export class BranchingSearch {
     const written = lead.plan.faults.slice(0, this.#writtenCount);
     const faults = [...written, ...cutFaults(lead.plan.faults.slice(written.length), rounds, random.chance(200_000))];
     if (this.#stage === WIDE) faults.push(...this.#drawStaleMessages(rounds));
-    const outlasts = (fault: Fault): boolean => (endOf(fault) ?? fault.at) > rounds.untilMicros;
+    const outlasts = (fault: Fault): boolean => timesOf(fault).at(-1)! > rounds.untilMicros;
     // Clients read back their writes once the faults end, so end them as early as possible.
     const endsEarly = !hasWorkload && !faults.some(outlasts);
     const plan = { ...lead.plan, faults, rounds, ...(endsEarly && { faultsEndMicros: rounds.untilMicros }) };
@@ -274,7 +275,7 @@ export class BranchingSearch {
     if (rounds?.repeats !== undefined && random.chance(600_000)) return rounds.repeats as Fault[];
     if (ownFaults.length === 0) return [];
     const earlier = ownFaults.filter(({ at }) => at <= atMicros);
-    const lasting = earlier.filter((fault) => atMicros <= (endOf(fault) ?? fault.at));
+    const lasting = earlier.filter((fault) => atMicros <= timesOf(fault).at(-1)!);
     const onNode = earlier.filter((fault) => targetsOf(fault).includes(node)).slice(-3);
     return [random.pick([...lasting, ...onNode, random.pick(ownFaults)]), random.pick(ownFaults)];
   }
@@ -319,10 +320,6 @@ export function hasHarm({ violations }: RunReport): boolean {
   return violations[0]?.harm !== undefined;
 }
 
-function endOf(fault: Fault): Micros | undefined {
-  return 'until' in fault ? fault.until : undefined;
-}
-
 /** Whether a branch may inject this fault again. Repeated clock faults could exceed the skew that leases allow for. */
 function isRepeatable(fault: Fault, { kinds }: RoundScope): boolean {
   const definition = findFaultDefinition(fault.kind);
@@ -341,7 +338,7 @@ function cutFaults(faults: readonly Fault[], { fromMicros, untilMicros }: Rounds
     // A deploy spreads its steps over its duration, so it can't be shortened. A call fault can.
     const isGradual = needsItsEnd && fault.kind !== 'call-fault';
     const until = mayLast || family === 'clocks' || needsItsEnd ? untilMicros : fromMicros + HANDOVER_MICROS;
-    if (isGradual || (endOf(fault) ?? 0) <= until) return fault;
+    if (isGradual || (timesOf(fault)[1] ?? 0) <= until) return fault;
     const { healSpreadMicros: _spread, ...atOnce } = fault as Fault & { healSpreadMicros?: Micros };
     return { ...atOnce, until } as Fault;
   });

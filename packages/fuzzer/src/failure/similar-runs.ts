@@ -12,8 +12,7 @@ import {
   type RunReport,
   type Scenario,
 } from '@barksim/sim-core';
-import { withGuards } from '@barksim/sim-core/internal';
-import { moveFaults, timesOf } from '../fault-times.ts';
+import { moveFaults, timesOf, withGuards } from '@barksim/sim-core/internal';
 import { hasCostlyRuns } from '../seeds/seed-sequence.ts';
 
 export interface SimilarRun {

@@ -1,6 +1,6 @@
 /** Shrinks a failure that was captured from a real cluster. */
 import { MILLISECOND } from '@barksim/sim-core';
-import { timesOf } from '../fault-times.ts';
+import { timesOf } from '@barksim/sim-core/internal';
 import { movedEarlier } from './earlier-times.ts';
 import { changePlan, withoutParts, type Candidate, type FailingRun, type Stage } from './failing-run.ts';
 

@@ -1,6 +1,6 @@
 /** Moves a plan's faults and workload to earlier times. */
 import { maxSetbackAt, precedesBoot, type Fault, type Micros, type Plan, type PlannedWork } from '@barksim/sim-core';
-import { moveFaults } from '../fault-times.ts';
+import { moveFaults } from '@barksim/sim-core/internal';
 import { changePlan, type FailingRun, type Stage, type StageContext } from './failing-run.ts';
 
 /** Shifts the plan earlier, to remove all or half of the idle time that shrinking has left at its start. */

@@ -1,6 +1,6 @@
 /** Removes the faults that a failure does not need, and makes the others shorter and smaller. */
 import { fieldsOf, nodeKindOf, SURVIVORS, type Fault, type Micros } from '@barksim/sim-core';
-import { timesOf } from '../fault-times.ts';
+import { timesOf } from '@barksim/sim-core/internal';
 import {
   changePlan,
   firstFailing,

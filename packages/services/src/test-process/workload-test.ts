@@ -4,7 +4,7 @@
  *
  *     first boot, maybe with a fault → servers listen → setup → steps and faults → final check, with retries
  */
-import { moveFaults, type Cluster, type RuleFacts, type Driver } from '@barksim/authoring/internal';
+import type { Cluster, RuleFacts, Driver } from '@barksim/authoring/internal';
 import { lastFaultEndMicros, type PlacedProgram } from '@barksim/authoring/protocols';
 import {
   aboutThrow,
@@ -30,6 +30,7 @@ import {
   type WorldSpec,
   type WorldView,
 } from '@barksim/sim-core';
+import { moveFaults } from '@barksim/sim-core/internal';
 import { planBursts } from '../cluster-clients/bursts.ts';
 import { findStore } from '../cluster-clients/http-key-value.ts';
 import { drawValueBytes } from '../cluster-clients/value-padding.ts';
@@ -392,7 +393,7 @@ function startingFrom(startMicros: Micros, faults: readonly Fault[]): Fault[] {
 
 /** Shifts faults in time, except for one at a node's first boot. */
 function moveAfterBoot(faults: readonly Fault[], byMicros: Micros): Fault[] {
-  return faults.flatMap((fault) => (precedesBoot(fault) ? fault : moveFaults([fault], byMicros)));
+  return faults.flatMap((fault) => (precedesBoot(fault) ? fault : moveFaults([fault], (time) => time + byMicros)));
 }
 
 /**

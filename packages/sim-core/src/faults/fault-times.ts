@@ -1,5 +1,6 @@
 /** Reads and changes the times at which a fault starts and ends. */
-import type { Fault, Micros } from '@barksim/sim-core';
+import type { Micros } from '../values/time.ts';
+import type { Fault } from './fault.ts';
 
 /** Returns the start of a fault, and its end if it has one. */
 export function timesOf(fault: Fault): Micros[] {
