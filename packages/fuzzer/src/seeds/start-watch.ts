@@ -37,12 +37,9 @@ const phaseOf = (shared: SharedPhase): Phase => NAMES[Atomics.load(shared, 0)]!;
 
 /** Thrown when a worker doesn't start in time. No seed has run at that point, so there is no verdict. */
 export class StartError extends Error {
-  constructor(message: string) {
-    super(message);
-    this.name = 'StartError';
-    // The stack would only show a timer.
-    this.stack = String(this);
-  }
+  override readonly name = 'StartError';
+  /** The stack would only show a timer. */
+  override readonly stack = String(this);
 }
 
 /** Watches the tasks of one pool. */
