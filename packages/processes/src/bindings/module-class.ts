@@ -144,11 +144,9 @@ export function createCommonJs(system: ModuleSystem): CommonJs {
       const { parentURL = 'data:', data } = isUrl ? { ...third, parentURL: second } : (second ?? {});
       system.register(String(specifier), String(parentURL), data);
     },
-    ...('registerHooks' in RealModule && { registerHooks: (hooks: object) => system.registerHooks(hooks) }),
-    ...('stripTypeScriptTypes' in RealModule && {
-      stripTypeScriptTypes: (...args: unknown[]) =>
-        outsideOfGuests(() => Reflect.apply(Reflect.get(RealModule, 'stripTypeScriptTypes'), RealModule, args)),
-    }),
+    registerHooks: (hooks: object) => system.registerHooks(hooks),
+    stripTypeScriptTypes: (...args: Parameters<typeof RealModule.stripTypeScriptTypes>) =>
+      outsideOfGuests(() => RealModule.stripTypeScriptTypes(...args)),
     runMain: () => Module._load(system.process.argv[1], null, true),
     globalPaths: [],
     wrapper: [...WRAPPER],

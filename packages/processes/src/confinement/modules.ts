@@ -16,12 +16,11 @@ export const MODULE_ALIASES: Readonly<Record<string, string>> = {
 };
 
 /** Modules that throw when they are imported, as does any built-in module that this file doesn't list. */
-export const REFUSED_MODULES = namesIn('_stream_wrap _tls_common _tls_wrap ffi sea test test/reporters');
+export const REFUSED_MODULES = namesIn('_tls_common _tls_wrap ffi sea test test/reporters');
 
 const ASSERT = `
-  Assert AssertionError CallTracker deepEqual deepStrictEqual doesNotMatch doesNotReject doesNotThrow equal fail ifError
-  match notDeepEqual notDeepStrictEqual notEqual notStrictEqual ok partialDeepStrictEqual rejects strict strictEqual
-  throws`;
+  Assert AssertionError deepEqual deepStrictEqual doesNotMatch doesNotReject doesNotThrow equal fail ifError match
+  notDeepEqual notDeepStrictEqual notEqual notStrictEqual ok partialDeepStrictEqual rejects strict strictEqual throws`;
 
 const DNS: Classification = {
   passed: 'Resolver lookupService',
@@ -58,11 +57,6 @@ export const MODULES: Readonly<Record<string, Classification>> = {
       OutgoingMessage isValidHeaderName isValidHeaderValue parseUniqueHeadersOption validateHeaderName
       validateHeaderValue`,
   },
-  _stream_duplex: {},
-  _stream_passthrough: {},
-  _stream_readable: {},
-  _stream_transform: {},
-  _stream_writable: {},
   assert: { passed: ASSERT },
   'assert/strict': { passed: ASSERT },
   async_hooks: {
@@ -70,8 +64,7 @@ export const MODULES: Readonly<Record<string, Classification>> = {
     simulated: 'createHook',
   },
   buffer: {
-    passed: `
-      Blob Buffer INSPECT_MAX_BYTES SlowBuffer atob btoa constants isAscii isLatin1 isUtf8 resolveObjectURL transcode`,
+    passed: 'Blob Buffer INSPECT_MAX_BYTES atob btoa constants isAscii isLatin1 isUtf8 resolveObjectURL transcode',
     simulated: 'File',
   },
   child_process: { refused: '_forkChild execFileSync execSync', advice: 'use the asynchronous function' },
@@ -80,11 +73,10 @@ export const MODULES: Readonly<Record<string, Classification>> = {
   constants: { passed: 'defaultCipherList' },
   crypto: {
     passed: `
-      Certificate Cipher Cipheriv Decipher Decipheriv Hash Hmac KeyObject Verify X509Certificate argon2Sync
-      checkPrimeSync constants createCipher createCipheriv createDecipher createDecipheriv createHash createHmac
-      createMac createPrivateKey createPublicKey createSecretKey createVerify fips getCipherInfo getCiphers getCurves
-      getFips getHashes getMacs hash hkdfSync parsePKCS12 pbkdf2Sync privateDecrypt privateEncrypt publicDecrypt
-      scryptSync timingSafeEqual`,
+      Certificate Cipheriv Decipheriv Hash Hmac KeyObject Verify X509Certificate argon2Sync checkPrimeSync constants
+      createCipheriv createDecipheriv createHash createHmac createMac createPrivateKey createPublicKey createSecretKey
+      createVerify fips getCipherInfo getCiphers getCurves getFips getHashes getMacs hash hkdfSync parsePKCS12
+      pbkdf2Sync privateDecrypt privateEncrypt publicDecrypt scryptSync timingSafeEqual`,
     simulated: `
       ${withSync('generateKey generateKeyPair generatePrime randomFill')} DiffieHellman DiffieHellmanGroup ECDH Sign
       argon2 checkPrime createDiffieHellman createDiffieHellmanGroup createECDH createSign decapsulate diffieHellman
@@ -108,7 +100,7 @@ export const MODULES: Readonly<Record<string, Classification>> = {
   fs: {
     passed: `
       ${withSync(`${FILE_CALLS} close exists fchmod fchown fdatasync fstat fsync ftruncate futimes`)}
-      ${withSync('read readv write writev')} Dir Dirent F_OK R_OK Stats W_OK X_OK _toUnixTimestamp constants watch`,
+      ${withSync('read readv write writev')} Dir Dirent Stats _toUnixTimestamp constants watch`,
     simulated: `
       FileReadStream FileWriteStream ReadStream WriteStream cp cpSync createReadStream createWriteStream opendir
       opendirSync promises unwatchFile watchFile`,
@@ -132,7 +124,7 @@ export const MODULES: Readonly<Record<string, Classification>> = {
   inspector: { refused: 'Session close open waitForDebugger' },
   module: { refused: '_preloadModules _readPackage _stat findPackageJSON' },
   net: {
-    passed: 'BlockList SocketAddress _normalizeArgs _setSimultaneousAccepts isIP isIPv4 isIPv6',
+    passed: 'BlockList SocketAddress _normalizeArgs isIP isIPv4 isIPv6',
     simulated: `
       Server Socket Stream connect createConnection createServer getDefaultAutoSelectFamily
       getDefaultAutoSelectFamilyAttemptTimeout setDefaultAutoSelectFamily setDefaultAutoSelectFamilyAttemptTimeout`,
@@ -189,7 +181,7 @@ export const MODULES: Readonly<Record<string, Classification>> = {
       SecureContext checkServerIdentity convertALPNProtocols getCertificateCompressionAlgorithms getCiphers
       rootCertificates`,
     simulated: 'Server TLSSocket connect createSecureContext createServer getCACertificates',
-    refused: 'createSecurePair setDefaultCACertificates',
+    refused: 'setDefaultCACertificates',
   },
   trace_events: { refused: 'createTracing getEnabledCategories' },
   tty: {},
@@ -202,15 +194,13 @@ export const MODULES: Readonly<Record<string, Classification>> = {
   util: {
     passed: `
       MIMEParams MIMEType TextDecoder TextEncoder _errnoException _exceptionWithHostPort _extend aborted callbackify
-      debug debuglog deprecate diff format formatWithOptions getCallSite
-      inherits inspect isArray isBoolean isBuffer isDate
-      isDeepStrictEqual isError isFunction isNull isNullOrUndefined isNumber isObject isPartialDeepStrictEqual
-      isPrimitive isRegExp isString isSymbol isUndefined markPromiseAsHandled parseEnv promisify
-      stripVTControlCharacters toUSVString transferableAbortController transferableAbortSignal types`,
+      debug debuglog deprecate diff format formatWithOptions inherits inspect isArray isDeepStrictEqual
+      isPartialDeepStrictEqual markPromiseAsHandled parseEnv promisify stripVTControlCharacters toUSVString
+      transferableAbortController transferableAbortSignal types`,
     simulated: `
       convertProcessSignalToExitCode getCallSites getSystemErrorMap getSystemErrorMessage getSystemErrorName parseArgs
       styleText`,
-    refused: 'debounce log setTraceSigInt throttle',
+    refused: 'debounce setTraceSigInt throttle',
   },
   'util/types': {
     passed: `

@@ -3,7 +3,6 @@ import dgram from 'node:dgram';
 import https from 'node:https';
 import { isBuiltin } from 'node:module';
 import type net from 'node:net';
-import stream from 'node:stream';
 import url from 'node:url';
 import util from 'node:util';
 import { createDgram } from '../bindings/dgram.ts';
@@ -72,11 +71,6 @@ export class BuiltinModules {
     };
     denyMembers('process', Object.assign(guest.process, { getBuiltinModule, report: createReport() }));
     this.#create = {
-      _stream_duplex: () => stream.Duplex,
-      _stream_passthrough: () => stream.PassThrough,
-      _stream_readable: () => stream.Readable,
-      _stream_transform: () => stream.Transform,
-      _stream_writable: () => stream.Writable,
       async_hooks: () => createAsyncHooks(guest),
       child_process: () => createChildProcess(guest),
       cluster: () => createCluster(guest),

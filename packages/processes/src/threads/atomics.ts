@@ -32,7 +32,7 @@ const MAX_EARLY_EVENTS = 10_000;
 const real = {
   wait: Atomics.wait,
   notify: Atomics.notify,
-  waitAsync: Reflect.get(Atomics, 'waitAsync') as (...args: WaitArguments) => object,
+  waitAsync: Atomics.waitAsync as (...args: WaitArguments) => object,
 };
 
 /** Returns a process's waiters in FIFO order. */

@@ -598,12 +598,6 @@ export class SystemCalls {
     this.#setAttributes('chmod', name, { mode: mode & 0o7777 });
   }
 
-  /** Like `chmod`, but keeps the permissions that the file already has. */
-  addPermissions(name: string, permissions: number): void {
-    const { mode } = this.#volume.inode(this.#volume.inodeOf('chmod', name))!;
-    if ((mode & permissions) !== permissions) this.chmod(name, mode | permissions);
-  }
-
   fchmod(descriptor: number, mode: number): void {
     const { number } = this.#beginOn('fchmod', descriptor);
     this.#volume.setAttributes('fchmod', number, { mode: mode & 0o7777 });

@@ -1,14 +1,10 @@
 /** Unix socket files. A server removes its file when it closes, but not when its process is killed. */
-import process from 'node:process';
 import { errnoOf } from '../../errors/system-error.ts';
 import type { Guest } from '../../guest/guest.ts';
 import { systemCallsOf } from '../fs/system-calls.ts';
 
 /** libuv reports a missing directory as `EACCES`. */
 const BIND_ERRORS: Readonly<Record<string, string>> = { EEXIST: 'EADDRINUSE', ENOENT: 'EACCES' };
-
-/** Whether libuv replaces a socket file's permissions. Before 1.51, it only added to them (libuv/libuv#4749). */
-const REPLACES_PERMISSIONS = Number(process.versions.uv.split('.')[1]) >= 51;
 
 /** Creates a socket file. Returns its canonical path, or an errno. */
 export function createSocketFile(guest: Guest, path: string): string | number {
@@ -24,9 +20,8 @@ export function findSocketFile(guest: Guest, path: string): string | number {
 /** Changes a socket file's permissions. Returns 0 or an errno. */
 export function chmodSocketFile(guest: Guest, path: string, permissions: number): number {
   if (isAbstract(path)) return errnoOf('ENOENT');
-  const call = REPLACES_PERMISSIONS ? 'chmod' : 'addPermissions';
   return errnoFrom(() => {
-    systemCallsOf(guest)[call](path, permissions);
+    systemCallsOf(guest).chmod(path, permissions);
     return 0;
   });
 }

@@ -12,7 +12,7 @@ import { BaseHandle, writeAddress } from './base-handle.ts';
 
 const MAX_BYTES = 65_507;
 const BUFFER_BYTES = 212_992;
-const { UV_UDP_REUSEADDR, UV_UDP_REUSEPORT = 0 } = binding('udp_wrap', 'constants').constants;
+const { UV_UDP_REUSEADDR, UV_UDP_REUSEPORT } = binding('udp_wrap', 'constants').constants;
 
 const MULTICAST = /^2(?:2[4-9]|3\d)\./;
 const BROADCAST = /^(?:255\.255\.255\.255|10\.0\.255\.255)$/;

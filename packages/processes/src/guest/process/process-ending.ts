@@ -1,5 +1,4 @@
 /** The `process` members that deal with exiting. */
-import process from 'node:process';
 import { checkType, codedError, invalidType, outOfRange } from '../../errors/argument-errors.ts';
 import { networkError } from '../../errors/system-error.ts';
 import type { Guest } from '../guest.ts';
@@ -56,7 +55,7 @@ export function createEnding(guest: Guest): object {
       }
       guest.captureException = callback ?? undefined;
     },
-    ...('finalization' in process && { finalization: createFinalization(guest) }),
+    finalization: createFinalization(guest),
   };
 }
 

@@ -41,7 +41,7 @@ const RANDOM_VALUES = {
   randomUUIDv7: drawTimedUuid,
 };
 
-const PASSWORD_HASHES = namesIn('argon2Sync pbkdf2Sync scryptSync').filter((name) => name in crypto);
+const PASSWORD_HASHES = namesIn('argon2Sync pbkdf2Sync scryptSync');
 
 function withCache(name: string): AnyFunction {
   const hash: AnyFunction = Reflect.get(crypto, name);
