@@ -2,6 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { declareOrigins } from '@barksim/wire';
+import { ignoringErrors } from './cache-directory.ts';
 import { onProjectChange } from './current-project.ts';
 import { possibleVariables } from './env-syntax.ts';
 import { findRepository, listGitFiles } from './paths/git-files.ts';
@@ -24,7 +25,7 @@ onProjectChange(() => declared.clear());
 /** Returns the env files in a directory and its conventional subdirectories, shortest path first. */
 export function listEnvFiles(directory: string): string[] {
   const files = FOLDERS.map((folder) => path.join(directory, folder)).flatMap((folder) =>
-    orElse([], () => fs.readdirSync(folder))
+    (ignoringErrors(() => fs.readdirSync(folder)) ?? [])
       .filter((name) => ENV_FILE.test(name) && !OTHER_FORMAT.test(name))
       .map((name) => path.join(folder, name)),
   );
@@ -88,19 +89,11 @@ function directoriesUpToRoot(directory: string): string[] {
 
 /** Reads an env file. Unreadable files count as empty, because the user's programs can't leak them either. */
 function readTexts(file: string): string[] {
-  const text = orElse('', () => fs.readFileSync(file, 'utf8'));
+  const text = ignoringErrors(() => fs.readFileSync(file, 'utf8')) ?? '';
   // Different registries use the same key names, so parse each credential separately.
   return path.basename(file) === '.npmrc' ? (text.match(NPM_CREDENTIAL) ?? []) : [text];
 }
 
 function isFile(file: string): boolean {
-  return orElse(false, () => fs.statSync(file).isFile());
-}
-
-function orElse<Result>(fallback: Result, read: () => Result): Result {
-  try {
-    return read();
-  } catch {
-    return fallback;
-  }
+  return ignoringErrors(() => fs.statSync(file).isFile()) ?? false;
 }

@@ -4,6 +4,7 @@ import { SourceMap, type SourceMapPayload } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { textAt, type RuntimeProbe, type Shortcut, type SourcePlace } from '@barksim/sim-core';
+import { ignoringErrors } from './cache-directory.ts';
 import { columnWithoutCounters, hasMarks } from './code-coverage/counting.ts';
 import { BARKSIM_DIRECTORY } from './code-coverage/own-sources.ts';
 import { projectDirectory } from './current-project.ts';
@@ -216,12 +217,8 @@ export function callsInProcess(stack: readonly NodeJS.CallSite[]): NodeJS.CallSi
 
 /** Caches URL-to-path conversions, because every stack trace contains many barksim frames with file URLs. */
 const fileOfUrl = memoize((url: string) => {
-  try {
-    return fileURLToPath(url);
-  } catch {
-    // A program can print any URL.
-    return url;
-  }
+  // A program can print any URL.
+  return ignoringErrors(() => fileURLToPath(url)) ?? url;
 });
 
 function fileOfName(pathOrUrl: string): string {

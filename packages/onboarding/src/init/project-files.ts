@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { describeFileError, makeDirectory, writeAtomically } from '@barksim/fuzzer';
+import { ignoringErrors } from '@barksim/processes';
 import { UsageError } from '@barksim/project';
 import type { Terminal } from '../terminal.ts';
 import { isFile } from '../repository/packages.ts';
@@ -27,12 +28,7 @@ export function stateOf(file: string): 'missing' | 'unedited' | 'edited' | 'fore
 
 /** Like `existsSync`, but also returns true for a dangling symlink. */
 function isPresent(file: string): boolean {
-  try {
-    fs.lstatSync(file);
-    return true;
-  } catch {
-    return false;
-  }
+  return ignoringErrors(() => fs.lstatSync(file)) !== undefined;
 }
 
 /** Writes the files and prints the result for each, even if a later write fails. */

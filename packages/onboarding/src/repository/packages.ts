@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { globSync } from 'tinyglobby';
 import { parseDocument } from 'yaml';
-import { standingOf, toSimulatedPath } from '@barksim/processes';
+import { ignoringErrors, standingOf, toSimulatedPath } from '@barksim/processes';
 import { findUpwards, UsageError } from '@barksim/project';
 
 type StringMap = Readonly<Record<string, string>>;
@@ -82,11 +82,8 @@ function workspacePatterns(directory: string): readonly string[] {
 
 /** Reads YAML or JSON. Returns an empty object if the file is missing or malformed. */
 export function readYaml<Content>(file: string): Partial<Content> {
-  try {
-    return parseDocument(fs.readFileSync(file, 'utf8'), { merge: true, logLevel: 'silent' }).toJS() ?? {};
-  } catch {
-    return {};
-  }
+  const options = { merge: true, logLevel: 'silent' } as const;
+  return ignoringErrors(() => parseDocument(fs.readFileSync(file, 'utf8'), options).toJS()) ?? {};
 }
 
 /** Returns the matching relative paths outside `node_modules`, shortest first. */

@@ -3,6 +3,7 @@
  * dates in fixtures are likely to stay valid.
  */
 import type { DateChange } from '@barksim/sim-core';
+import { ignoringErrors } from '../cache-directory.ts';
 import { DEFAULT_START_MILLIS } from '../guest/guest-clock.ts';
 import { TimeZone } from './time-zone.ts';
 
@@ -19,12 +20,8 @@ const MIDNIGHTS: readonly DateChange[] = [
 
 /** Returns the calendar edge cases for a time zone, or an empty list if the zone is unknown. */
 export function findDateChanges(zoneName: string): DateChange[] {
-  let zone: TimeZone;
-  try {
-    zone = new TimeZone(zoneName);
-  } catch {
-    return [];
-  }
+  const zone = ignoringErrors(() => new TimeZone(zoneName));
+  if (zone === undefined) return [];
   const midnights = MIDNIGHTS.map(({ millis, name }) => ({ millis: zone.fromLocal(millis), name }));
   return [...midnights, ...findOffsetChanges(zone)].map((each) => ({ ...each, name: `${each.name} in ${zoneName}` }));
 }

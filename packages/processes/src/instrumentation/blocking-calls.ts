@@ -5,6 +5,7 @@
  */
 import { parse, type AnyNode, type CallExpression } from 'acorn';
 import { ancestor } from 'acorn-walk';
+import { ignoringErrors } from '../cache-directory.ts';
 import { applyWraps, type Wrap } from './wraps.ts';
 
 /** The variable through which rewritten code calls the helpers that pause a thread in `Atomics.wait`. */
@@ -60,12 +61,9 @@ export function compileBlockingCalls(code: string, topLevel: 'async' | 'commonjs
 
 /** Returns the scopes that contain calls, or an empty list if the code can't be parsed. */
 function findScopes(code: string, allowAwaitOutsideFunction: boolean): Scope[] {
-  let program;
-  try {
-    program = parse(code, { ecmaVersion: 'latest', allowReturnOutsideFunction: true, allowAwaitOutsideFunction });
-  } catch {
-    return [];
-  }
+  const options = { ecmaVersion: 'latest', allowReturnOutsideFunction: true, allowAwaitOutsideFunction } as const;
+  const program = ignoringErrors(() => parse(code, options));
+  if (program === undefined) return [];
   const scopes = new Map<AnyNode, Scope>();
   ancestor(program, {
     CallExpression(call, _state, ancestors) {

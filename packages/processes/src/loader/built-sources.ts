@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import { SourceMap, type SourceMapping } from 'node:module';
 import path from 'node:path';
 import { unescape } from 'node:querystring';
+import { ignoringErrors } from '../cache-directory.ts';
 import { onRealMachine } from '../guest/current-guest.ts';
 import { memoize } from '../memoize.ts';
 import { toProjectPath } from '../paths/build-overlay.ts';
@@ -24,11 +25,7 @@ export function followBuildMap(file: string): void {
 }
 
 function readMap(file: string): SourceMap | undefined {
-  try {
-    return new SourceMap(JSON.parse(fs.readFileSync(`${file}.map`, 'utf8')));
-  } catch {
-    return undefined;
-  }
+  return ignoringErrors(() => new SourceMap(JSON.parse(fs.readFileSync(`${file}.map`, 'utf8'))));
 }
 
 /** Finds a source file. One that isn't in the project is bundler or framework code, and is treated as a dependency. */

@@ -7,6 +7,7 @@ import fs from 'node:fs';
 import path from 'node:path/posix';
 import { ContractError } from '@barksim/sim-core';
 import { withoutGuards } from '@barksim/sim-core/internal';
+import { ignoringErrors } from '../cache-directory.ts';
 import { projectMap } from '../current-project.ts';
 import { toHostPath } from './paths.ts';
 
@@ -106,9 +107,6 @@ function findStanding(file: string, project: string): Standing {
 /** Whether this is a folder with no files at any depth. Git doesn't store such folders. */
 function isEmptyFolder(file: string): boolean {
   const host = toHostPath(file);
-  try {
-    return fs.lstatSync(host).isDirectory() && fs.readdirSync(host).every((name) => isEmptyFolder(`${file}/${name}`));
-  } catch {
-    return false;
-  }
+  const names = ignoringErrors(() => (fs.lstatSync(host).isDirectory() ? fs.readdirSync(host) : undefined));
+  return names?.every((name) => isEmptyFolder(`${file}/${name}`)) ?? false;
 }

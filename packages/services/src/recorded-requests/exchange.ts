@@ -1,4 +1,5 @@
 /** A recording's requests and responses, as plain data. */
+import { ignoringErrors } from '@barksim/processes';
 import { tryParseJson, type Micros } from '@barksim/sim-core';
 import { mayBeSuccess } from '@barksim/wire';
 
@@ -80,9 +81,5 @@ export function withoutOrigins(text: string): string {
 
 /** Decodes percent escapes. Returns the string unchanged if any of them is invalid. */
 export function decodePercents(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
+  return ignoringErrors(() => decodeURIComponent(text)) ?? text;
 }

@@ -1,6 +1,7 @@
 /** Loads recorded HTTP requests. This happens outside of the simulation, and all runs share the result. */
 import fs from 'node:fs';
 import path from 'node:path';
+import { ignoringErrors } from '@barksim/processes';
 import { ContractError } from '@barksim/sim-core';
 import * as s from '@barksim/sim-core/schema';
 import { isFromMail, link, type LinkedExchange } from './link.ts';
@@ -90,9 +91,5 @@ function loadApi({ openApi }: RecordingOptions, base: string): ApiRoutes | undef
 }
 
 function readFile(base: string, name: string): string | undefined {
-  try {
-    return fs.readFileSync(path.resolve(base, name), 'utf8');
-  } catch {
-    return undefined;
-  }
+  return ignoringErrors(() => fs.readFileSync(path.resolve(base, name), 'utf8'));
 }
