@@ -61,9 +61,8 @@ function rowsByTable(sql: string): Map<string, string[]> {
   const tables = new Map<string, string[]>();
   const statements = /^(?:CREATE TABLE(?: IF NOT EXISTS)?|INSERT INTO) ([^\s(]+)(?:.*? VALUES\s?(.*))?/gm;
   for (const [, name, row] of sql.matchAll(statements)) {
-    const table = name!.replaceAll(/["`]/g, '');
-    if (!tables.has(table)) tables.set(table, []);
-    if (row !== undefined) tables.get(table)!.push(row);
+    const rows = tables.getOrInsert(name!.replaceAll(/["`]/g, ''), []);
+    if (row !== undefined) rows.push(row);
   }
   return tables;
 }

@@ -61,8 +61,7 @@ function serverValue(name: string, env: Variables, main: DatabaseKind): string |
 function keyValue(name: string): string | undefined {
   const [, prefix = '', half, encoding] = /(.*)(PRIVATE|PUBLIC)_KEY(_B(?:ASE)?64)?$/.exec(name) ?? [];
   if (half === undefined) return undefined;
-  const keyPair = keyPairs.get(prefix) ?? generateKeyPairSync('rsa', { modulusLength: 2048 });
-  keyPairs.set(prefix, keyPair);
+  const keyPair = keyPairs.getOrInsertComputed(prefix, () => generateKeyPairSync('rsa', { modulusLength: 2048 }));
   const text =
     half === 'PRIVATE'
       ? keyPair.privateKey.export({ type: 'pkcs8', format: 'pem' })

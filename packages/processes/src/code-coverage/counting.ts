@@ -88,9 +88,8 @@ function coverageOf(places: readonly CountedPlace[], counts: Float64Array): Code
 }
 
 export function countersOf(module: CountedModule): Counters {
-  if (!loaded!.has(module)) loaded!.set(module, new Counters(module.places.length));
   noteMarkedLines(module.file, module.lines);
-  return loaded!.get(module)!;
+  return loaded!.getOrInsertComputed(module, () => new Counters(module.places.length));
 }
 
 /** Returns the column that a stack frame would have without counters. Lines and columns start at 1. */

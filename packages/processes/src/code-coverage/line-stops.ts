@@ -97,12 +97,7 @@ class StopWriter {
       this.#parents.set(node as AnyNode, ancestors.findLast((each) => each !== node) as AnyNode | undefined);
     });
     for (const node of this.#parents.keys()) this.#noteHoisted(node);
-    const sites = new Map<AnyNode, Site[]>();
-    for (const site of findStatements(program)) {
-      const body = this.#bodyAround(site.named);
-      if (!sites.has(body)) sites.set(body, []);
-      sites.get(body)!.push(site);
-    }
+    const sites = Map.groupBy(findStatements(program), (site) => this.#bodyAround(site.named));
     if (!this.#options.stopsAtTopLevel) sites.delete(program);
     for (const node of this.#parents.keys())
       if (node.type === 'FunctionDeclaration' && this.#isRedeclared(node)) sites.delete(this.#bodyAround(node));
@@ -156,7 +151,7 @@ class StopWriter {
   #noteHoisted(node: AnyNode): void {
     const declared = node.type === 'VariableDeclaration' && node.kind === 'var' ? node.declarations : [];
     for (const { id } of node.type === 'FunctionDeclaration' ? [node] : declared)
-      if (id?.type === 'Identifier') this.#hoisted.set(id.name, [...(this.#hoisted.get(id.name) ?? []), node]);
+      if (id?.type === 'Identifier') this.#hoisted.getOrInsert(id.name, []).push(node);
   }
 
   #wrap({ start, end }: Pick<Wrap, 'start' | 'end'>, before: string, after = ''): void {

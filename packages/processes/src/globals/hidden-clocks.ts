@@ -88,8 +88,7 @@ export function platformClocks(): Property[] {
   const stamps = new WeakMap<Event, number>();
   const timeStamp = {
     get(this: Event) {
-      if (!stamps.has(this)) stamps.set(this, currentGuest().clock.uptimeMicros / 1_000);
-      return stamps.get(this);
+      return stamps.getOrInsertComputed(this, () => currentGuest().clock.uptimeMicros / 1_000);
     },
   };
   return [

@@ -72,8 +72,7 @@ function findScopes(code: string, allowAwaitOutsideFunction: boolean): Scope[] {
       const node = path[at]!;
       const isInParameter = 'params' in node && call.start < node.body.start;
       if (isInParameter || call.optional) return;
-      if (!scopes.has(node)) scopes.set(node, { node, parent: path[at - 1], calls: [] });
-      scopes.get(node)!.calls.push(call);
+      scopes.getOrInsert(node, { node, parent: path[at - 1], calls: [] }).calls.push(call);
     },
   });
   return [...scopes.values()];

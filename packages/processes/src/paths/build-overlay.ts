@@ -29,8 +29,7 @@ export interface BuildOutputs {
 const overlays = projectMap<string, BuildOverlay>();
 
 export function overlayOf(build: BuildOutputs): BuildOverlay {
-  if (!overlays.has(build.mirror)) overlays.set(build.mirror, new BuildOverlay(build));
-  return overlays.get(build.mirror)!;
+  return overlays.getOrInsertComputed(build.mirror, () => new BuildOverlay(build));
 }
 
 /** Maps a build output to the corresponding path in its project. Other paths are returned unchanged. */

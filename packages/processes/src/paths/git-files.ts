@@ -88,9 +88,7 @@ type Standing = 'kept' | 'ignored' | 'unknown';
 
 /** Returns how git treats `file`, which is inside the `project` folder. Both are POSIX paths. */
 export function standingOf(file: string, project: string): Standing {
-  const key = `${file}\0${project}`;
-  if (!standings.has(key)) standings.set(key, findStanding(file, project));
-  return standings.get(key)!;
+  return standings.getOrInsertComputed(`${file}\0${project}`, () => findStanding(file, project));
 }
 
 function findStanding(file: string, project: string): Standing {

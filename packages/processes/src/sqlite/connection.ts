@@ -17,11 +17,10 @@ interface Library {
 const libraries = new WeakMap<GuestMachine, Library>();
 
 export function libraryOf({ machine }: Guest): Library {
-  if (!libraries.has(machine)) {
+  return libraries.getOrInsertComputed(machine, () => {
     const wasm = new SqliteWasm();
-    libraries.set(machine, { wasm, system: new VirtualFileSystem(wasm), inMemory: new Map() });
-  }
-  return libraries.get(machine)!;
+    return { wasm, system: new VirtualFileSystem(wasm), inMemory: new Map() };
+  });
 }
 
 export function listInMemory(machine: GuestMachine): Connection[] {

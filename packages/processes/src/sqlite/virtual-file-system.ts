@@ -176,8 +176,7 @@ export class VirtualFileSystem {
     if (flags === (code.OPEN_MAIN_JOURNAL | code.OPEN_READWRITE))
       guest.note(() => `SQLite rolls back ${name}. This can undo a commit, unless PRAGMA synchronous is EXTRA`);
     const { ino } = fs.fstatSync(descriptor);
-    const { locks, regions } = this.#shared.get(ino) ?? { locks: new Set(), regions: [] };
-    this.#shared.set(ino, { locks, regions });
+    const { locks, regions } = this.#shared.getOrInsert(ino, { locks: new Set(), regions: [] });
     const isNewJournal = (flags & code.OPEN_CREATE) !== 0 && (flags & JOURNALS) !== 0;
     this.files.set(file, {
       descriptor,

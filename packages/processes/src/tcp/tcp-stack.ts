@@ -202,8 +202,7 @@ export class TcpStack {
     const key = keyOf(from, syn);
     const connection = this.#connections.get(key);
     if (connection !== undefined) return connection.synAck;
-    if (!this.#backlog.has(key)) this.#backlog.set(key, { from, syn });
-    return { type: 'syn-ack', ...replyAddressOf(this.#backlog.get(key)!.syn), ack: 0 };
+    return { type: 'syn-ack', ...replyAddressOf(this.#backlog.getOrInsert(key, { from, syn }).syn), ack: 0 };
   }
 
   /** Returns the resets for the connections that a stopped process can no longer accept. */

@@ -84,7 +84,7 @@ export class GuestInstance {
   release(): void {
     this.#caller = undefined;
     if (!runsGoroutines(this.#module) || this.exports.memory.buffer.byteLength > MAX_RECYCLED_BYTES) return;
-    spares.set(this.#module, [...(spares.get(this.#module) ?? []), this]);
+    spares.getOrInsert(this.#module, []).push(this);
   }
 
   #restore({ start, bytes, breakAddress, globals, memoryBytes }: Image): void {

@@ -122,8 +122,7 @@ export class WasmGuest implements Caller {
 
   #bootFromImage(module: WebAssembly.Module): void {
     const { id } = this.host;
-    if (!outcomes.has(module)) outcomes.set(module, new Map());
-    const known = outcomes.get(module)!;
+    const known = outcomes.getOrInsert(module, new Map());
     const key = JSON.stringify([id, this.epochMicros, this.variables]);
     const outcome = known.get(key);
     if (outcome !== undefined) {

@@ -61,7 +61,7 @@ function pathsOf(copy: ProjectCopy, root: string, packageDirectory: string): [st
 
 function replacePath(text: string, old: string, replacement: string): string {
   if (!text.includes(old)) return text;
-  return text.replaceAll(new RegExp(`(?<![\\w.])${old.replaceAll(/\W/g, '\\$&')}(?![\\w.-])`, 'g'), () => replacement);
+  return text.replaceAll(new RegExp(`(?<![\\w.])${RegExp.escape(old)}(?![\\w.-])`, 'g'), () => replacement);
 }
 
 /** Stores the changed files in the cache, applying `edit` to each text file. */

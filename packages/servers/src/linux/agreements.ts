@@ -22,8 +22,7 @@ export class Agreements {
 
   /** Returns a function that checks each line a node prints during one boot. */
   watch({ name: node, place, probe }: DeviceHost, run: object): (line: string) => void {
-    if (!this.#claims.has(run)) this.#claims.set(run, new Map());
-    const claims = this.#claims.get(run)!;
+    const claims = this.#claims.getOrInsert(run, new Map());
     for (const [name] of this.#patterns) probe.declareCheck(name);
     return (line) => {
       for (const [name, pattern] of this.#patterns) {
@@ -32,8 +31,7 @@ export class Agreements {
         if (key === undefined) continue;
         const id = JSON.stringify([place.peers[0], name, key]);
         const claim = { node, value: value ?? node, text: withoutPadding(match![0]) };
-        if (!claims.has(id)) claims.set(id, claim);
-        const first = claims.get(id)!;
+        const first = claims.getOrInsert(id, claim);
         const requirement = value === undefined ? 'come from the same node' : 'have the same value';
         const expected = `all lines with the same key ${requirement}`;
         const seen = `${node} prints "${claim.text}", but ${first.node} printed "${first.text}"`;

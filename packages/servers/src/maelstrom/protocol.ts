@@ -44,7 +44,7 @@ export const programNarrator: Narrator<unknown, Envelope> = {
     const receivers = new Map<string, string[]>();
     for (const { to: receiver, data } of lines.filter(({ kind, from }) => kind === 'send' && from === node)) {
       const message = describeBody((data as Envelope).body);
-      receivers.set(message, [...(receivers.get(message) ?? []), receiver!]);
+      receivers.getOrInsert(message, []).push(receiver!);
     }
     const sent = Array.from(receivers, ([message, names]) => `${message} to ${names.join(', ')}`).join('; ');
     const parts = [

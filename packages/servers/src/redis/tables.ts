@@ -21,9 +21,8 @@ export function tablesOfKeys(keys: readonly StoredKey[]): Tables {
   for (const { database, key: bytes, type, words } of keys) {
     const key = decode(bytes);
     const name = key.replaceAll(/[^:/]+/g, (part) => (ID.test(part) ? '*' : part));
-    if (!tables.has(name)) tables.set(name, []);
-    for (const row of rowsOf(type, words.map(decode)))
-      tables.get(name)!.push({ key, ...(database > 0 && { database }), ...row });
+    const table = tables.getOrInsert(name, []);
+    for (const row of rowsOf(type, words.map(decode))) table.push({ key, ...(database > 0 && { database }), ...row });
   }
   return Object.fromEntries(tables);
 }

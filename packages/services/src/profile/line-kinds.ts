@@ -31,8 +31,7 @@ export class LineKinds {
     return {
       watchLine: (line) => {
         const kind = kindOfLine(line);
-        const uses = this.#uses.get(kind) ?? { count: 0, printers: new Set(), groupSize: ids.length };
-        this.#uses.set(kind, uses);
+        const uses = this.#uses.getOrInsert(kind, { count: 0, printers: new Set(), groupSize: ids.length });
         uses.count += 1;
         uses.printers.add(printer);
       },

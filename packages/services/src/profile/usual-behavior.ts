@@ -31,7 +31,7 @@ export class UsualBehavior {
   /** Returns a callback that records, for one node, whether each route responds without errors. */
   watchNode(group: string): Pick<ProfilingProbe, 'watchAnswer'> {
     const routes = new Map<string, boolean>();
-    this.#routes.set(group, [...(this.#routes.get(group) ?? []), routes]);
+    this.#routes.getOrInsert(group, []).push(routes);
     return {
       watchAnswer: (route, isError, mask = this.#mask) => {
         this.#mask = mask;

@@ -77,8 +77,7 @@ function inProps(type: string, body: string): ExtractedValue[] {
   for (const [, name, ...values] of data.replaceAll('\\"', '"').matchAll(PROP)) {
     const value = values.join('');
     const field = name ?? `length${value.length}`;
-    if (name !== undefined || /\d/.test(value))
-      valuesByName.set(field, (valuesByName.get(field) ?? new Set<string>()).add(value));
+    if (name !== undefined || /\d/.test(value)) valuesByName.getOrInsert(field, new Set()).add(value);
   }
   return [...valuesByName].flatMap(([name, values]) =>
     [...values].map((value, at): ExtractedValue => [`body.data.${name}.${at}`, value]),

@@ -42,7 +42,7 @@ function findOwners({ probe, options }: Guest): Map<number, NodeId[]> {
   for (const node of options.hostNames.keys()) {
     const guests = findMachine(probe.stateOf(node) as ProcessState)?.guests ?? [];
     for (const port of new Set(guests.flatMap(({ tcp, udp }) => [...tcp.listeningPorts, ...udp.ports])))
-      if (typeof port === 'number') owners.set(port, [...(owners.get(port) ?? []), node]);
+      if (typeof port === 'number') owners.getOrInsert(port, []).push(node);
   }
   return owners;
 }

@@ -55,8 +55,7 @@ export class Replay {
     }
     const { recording, exchanges } = step;
     const { random, attempt } = context;
-    const player = this.#players.get(recording) ?? new Player(recording);
-    this.#players.set(recording, player);
+    const player = this.#players.getOrInsertComputed(recording, () => new Player(recording));
     const findVariable = (variable: string): string | undefined => this.#findVariable(recording, variable);
     const client = { fetch: this.#guest.globals!.fetch, sleep: sleep.bind(null, this.#guest), random, findVariable };
     if (request !== undefined)
@@ -175,8 +174,7 @@ export class Replay {
 }
 
 function addReason(reasons: Reasons, step: string, reason: string, number: number): void {
-  const ofStep = reasons.get(step) ?? new Map<string, number[]>();
-  reasons.set(step, ofStep.set(reason, [...(ofStep.get(reason) ?? []), number]));
+  reasons.getOrInsert(step, new Map()).getOrInsert(reason, []).push(number);
 }
 
 function describeReasons(reasons: Reasons, step: string): string[] {

@@ -66,7 +66,7 @@ function createFinalization(guest: Guest): object {
     if (Object(target) !== target) throw invalidType('obj', 'of type object', target);
     const listener = (): void => callback(target, event);
     guest.process.once(event, listener);
-    removals.set(target, [...(removals.get(target) ?? []), () => guest.process.off(event, listener)]);
+    removals.getOrInsert(target, []).push(() => guest.process.off(event, listener));
   };
   return {
     register: registerFor('exit'),

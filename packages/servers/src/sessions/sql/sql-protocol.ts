@@ -133,12 +133,10 @@ export class SqlProtocol implements Protocol {
   }
 
   #monitorOf(database: string): Monitor {
-    if (!this.#monitors.has(database))
-      this.#monitors.set(
-        database,
-        new Monitor(this.#dialect, this.#link, database, (value) => this.#host.probe.noteSecret(value)),
-      );
-    return this.#monitors.get(database)!;
+    return this.#monitors.getOrInsertComputed(
+      database,
+      () => new Monitor(this.#dialect, this.#link, database, (value) => this.#host.probe.noteSecret(value)),
+    );
   }
 
   #findBlockers(): void {

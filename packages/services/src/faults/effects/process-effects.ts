@@ -25,8 +25,7 @@ export class ProcessEffects {
 
   constructor(guest: Guest) {
     this.#guest = guest;
-    this.#transfers = transfersByNode.get(guest.probe) ?? new Map();
-    transfersByNode.set(guest.probe, this.#transfers);
+    this.#transfers = transfersByNode.getOrInsert(guest.probe, new Map());
   }
 
   /**

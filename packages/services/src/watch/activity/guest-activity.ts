@@ -94,8 +94,7 @@ export class GuestActivity {
     this.#guest = guest;
     this.trace = trace;
     this.node = guest.nodeId;
-    this.#shared = sharedByRun.get(trace) ?? { callCount: 0, sqliteTransactionCount: 0, deliveries: new Map() };
-    sharedByRun.set(trace, this.#shared);
+    this.#shared = sharedByRun.getOrInsert(trace, { callCount: 0, sqliteTransactionCount: 0, deliveries: new Map() });
   }
 
   get ownPackages(): readonly string[] | undefined {
