@@ -20,10 +20,8 @@ export async function* inParallel<Item, Result>(
 }
 
 /** Like `inParallel`, but collects the results in an array. */
-export async function mapInParallel<Item, Result>(
+export function mapInParallel<Item, Result>(
   ...parameters: Parameters<typeof inParallel<Item, Result>>
 ): Promise<Result[]> {
-  const results: Result[] = [];
-  for await (const result of inParallel(...parameters)) results.push(result);
-  return results;
+  return Array.fromAsync(inParallel(...parameters));
 }

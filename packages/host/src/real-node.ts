@@ -76,8 +76,9 @@ export class RealNode<State = unknown> {
   readonly id: NodeId;
   readonly metrics = new Metrics();
   readonly log: Logger;
+  readonly #ending = Promise.withResolvers<NodeEnd>();
   /** Resolves when the program exits. A process manager such as systemd should then restart the process. */
-  readonly ended: Promise<NodeEnd>;
+  readonly ended: Promise<NodeEnd> = this.#ending.promise;
   #options: NodeOptions<State>;
   readonly #limits: NodeLimits;
   readonly #transport: Transport;
@@ -90,7 +91,6 @@ export class RealNode<State = unknown> {
   readonly #events = new Map<string, NodeEvent>();
   readonly #loggedAtMillis = new Map<string, number>();
   #unlockDisk!: () => void;
-  #resolveEnded!: (end: Promise<NodeEnd>) => void;
   #readClock!: () => Micros;
   #disk!: RealDisk;
   #capture: CaptureFile | undefined;
@@ -107,7 +107,6 @@ export class RealNode<State = unknown> {
     const { cluster, name, credentials } = options;
     this.id = nodeIdOf(cluster, name);
     this.log = options.log ?? jsonLogger(name);
-    this.ended = new Promise((resolve) => (this.#resolveEnded = resolve));
     this.#options = options;
     this.#limits = { ...DEFAULT_LIMITS, ...options.limits };
     const { log, metrics } = this;
@@ -325,7 +324,7 @@ export class RealNode<State = unknown> {
     this.#isRunning = false;
     if ('error' in end) this.log('error', 'failed', { error: inspect(end.error) });
     else this.log('info', 'exit', { code: end.code });
-    this.#resolveEnded(this.#close().then(() => end));
+    this.#ending.resolve(this.#close().then(() => end));
   }
 
   async #close(): Promise<void> {

@@ -20,8 +20,7 @@ export class RequestLimits {
 
   /** Admits a request, or throws HttpError if its token is over a limit. Returns a function to call when it ends. */
   admit({ name, requestsPerSecond = DEFAULT_REQUESTS_PER_SECOND }: Grant, nowMillis: number): () => void {
-    const usage = this.#usage.get(name) ?? { credit: requestsPerSecond, atMillis: nowMillis, inProgress: 0 };
-    this.#usage.set(name, usage);
+    const usage = this.#usage.getOrInsert(name, { credit: requestsPerSecond, atMillis: nowMillis, inProgress: 0 });
     const earned = ((nowMillis - usage.atMillis) * requestsPerSecond) / 1_000;
     usage.credit = Math.min(requestsPerSecond, usage.credit + earned);
     usage.atMillis = nowMillis;

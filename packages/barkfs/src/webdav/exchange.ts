@@ -44,8 +44,7 @@ export async function* bodyOf({ request }: Exchange, maxBytes: number): AsyncGen
 
 /** Parses the request body as XML. Returns undefined if there is no body. */
 export async function xmlOf(exchange: Exchange): Promise<Element | undefined> {
-  const parts: Buffer[] = [];
-  for await (const part of bodyOf(exchange, MAX_XML_BYTES)) parts.push(part);
+  const parts = await Array.fromAsync(bodyOf(exchange, MAX_XML_BYTES));
   return parts.length === 0 ? undefined : parseXml(Buffer.concat(parts).toString());
 }
 

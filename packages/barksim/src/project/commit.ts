@@ -16,9 +16,7 @@ const commits = projectMap<string, Commit | undefined>();
 
 /** Returns the current commit, or undefined if Git is missing, this isn't a repository, or it has no commits. */
 export function currentCommit(): Commit | undefined {
-  const directory = process.cwd();
-  if (!commits.has(directory)) commits.set(directory, readCommit());
-  return commits.get(directory);
+  return commits.getOrInsertComputed(process.cwd(), readCommit);
 }
 
 function readCommit(): Commit | undefined {

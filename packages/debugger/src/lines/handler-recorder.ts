@@ -137,8 +137,7 @@ class EventRecorder {
 
   #visitOf(call: TrackedCall): Visit {
     const key = `${call.file}:${call.firstLine}-${call.lastLine}`;
-    if (!this.#visits.has(key)) this.#visits.set(key, { call, lines: new Set(), reads: new Map() });
-    return this.#visits.get(key)!;
+    return this.#visits.getOrInsertComputed(key, () => ({ call, lines: new Set(), reads: new Map() }));
   }
 }
 

@@ -35,11 +35,6 @@ interface Thread {
   readonly ended: Promise<unknown>;
 }
 
-interface Pending {
-  resolve(result: any): void;
-  reject(error: Error): void;
-}
-
 /** How long to wait for the thread to exit cleanly, which also stops any real servers it started. */
 const CLOSE_MILLIS = 2_000;
 
@@ -59,7 +54,7 @@ export class LineDebugger {
   readonly #target: DebugTarget;
   readonly #cursor: DebugCursor;
   readonly #signals = new Int32Array(new SharedArrayBuffer(8));
-  readonly #pending = new Map<number, Pending>();
+  readonly #pending = new Map<number, PromiseWithResolvers<any>>();
   readonly #breakpoints = new Map<string, readonly LineBreakpoint[]>();
   /** Resolves when all queued navigation requests have finished. */
   #moves: Promise<unknown> = Promise.resolve();
@@ -217,7 +212,7 @@ export class LineDebugger {
     const thread = (this.#thread ??= this.#start());
     const id = this.#send(thread, name, operands);
     thread.port.ref();
-    return new Promise((resolve, reject) => this.#pending.set(id, { resolve, reject }));
+    return this.#pending.getOrInsert(id, Promise.withResolvers()).promise;
   }
 
   #send({ port }: Thread, name: keyof LineAnswers | 'close', operands: readonly unknown[]): number {

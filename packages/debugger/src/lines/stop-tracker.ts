@@ -68,9 +68,8 @@ export class StopTracker {
 
   addModule({ statements, compiledNames }: StoppingModule): void {
     for (const [file, ranges] of Object.entries(statements)) {
-      const known = this.statements.get(file) ?? new Map<number, number>();
+      const known = this.statements.getOrInsert(file, new Map());
       for (const [first, last] of ranges) known.set(first, Math.max(last, known.get(first) ?? 0));
-      this.statements.set(file, known);
       this.compiledNames.set(file, { ...this.compiledNames.get(file), ...compiledNames[file] });
     }
   }

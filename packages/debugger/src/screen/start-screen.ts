@@ -29,9 +29,8 @@ export async function startScreen({ runs, input, output, hasColor }: ScreenOptio
   const views = new Map<ScreenRun, RunView>();
   let onChange: RunView['onChange'];
   const open = (run: ScreenRun): RunView => {
-    const view = views.get(run) ?? new RunView(run.target, run.description, hasColor);
+    const view = views.getOrInsertComputed(run, () => new RunView(run.target, run.description, hasColor));
     view.onChange = (error) => onChange?.(error);
-    views.set(run, view);
     return view;
   };
   let [shown] = runs as [ScreenRun];

@@ -44,8 +44,7 @@ export class ValueStore {
   }
 
   log<Record>(name: string): Log<Record> {
-    if (!this.#logs.has(name)) this.#logs.set(name, this.#makeLog(name));
-    return this.#logs.get(name)!;
+    return this.#logs.getOrInsertComputed(name, () => this.#makeLog(name));
   }
 
   #makeLog(name: string): Log<unknown> {
@@ -162,7 +161,6 @@ export class ValueStore {
   }
 
   #indexOf(name: string): LogIndex {
-    if (!this.#indexes.has(name)) this.#indexes.set(name, { first: 1, last: 0, records: new Map() });
-    return this.#indexes.get(name)!;
+    return this.#indexes.getOrInsertComputed(name, () => ({ first: 1, last: 0, records: new Map() }));
   }
 }
