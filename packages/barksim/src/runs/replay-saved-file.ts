@@ -1,14 +1,8 @@
 /** Replays a saved failure file, whose scenario may have changed in the meantime. */
-import {
-  adaptFailure,
-  describeError,
-  describeFileError,
-  InputFileError,
-  readFailureFile,
-  replaceFailureFile,
-} from '@barksim/fuzzer';
+import { adaptFailure, describeError, InputFileError, readFailureFile, replaceFailureFile } from '@barksim/fuzzer';
 import { UndecidedFailureError, UsageError } from '@barksim/project';
 import { ENGINE_VERSION, ScenarioError, type Failure, type Scenario } from '@barksim/sim-core';
+import { accessOrRefuse } from '../output/out-directory.ts';
 import { describeOutdated } from '../output/replay-text.ts';
 import { replayAndSearch, type Limiter, type SearchedReplay } from './replay-and-search.ts';
 
@@ -74,9 +68,7 @@ function isRenewalRequested(): boolean {
  * a new run that fails the same check may come from another bug.
  */
 export function renewFile(file: string, story?: Failure['story']): void {
-  try {
-    replaceFailureFile(file, { ...readFailureFile(file), engine: ENGINE_VERSION, ...(story && { story }) });
-  } catch (error) {
-    throw new UsageError(`cannot renew ${file}: ${describeFileError(error)}`);
-  }
+  accessOrRefuse(`cannot renew ${file}`, () =>
+    replaceFailureFile(file, { ...readFailureFile(file), engine: ENGINE_VERSION, ...(story && { story }) }),
+  );
 }
