@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import { register } from 'node:module';
 import { runStoppable } from '@barksim/fuzzer';
 import { runSeed } from '@barksim/sim-core';
+import { processorSeconds } from '../stopwatch.ts';
 import { scenarioOf, type Step, type Trial } from './trial.ts';
 
 /** The CPU time after which a seed counts as endless. The longest correct seeds take a small fraction of this. */
@@ -12,7 +13,8 @@ const trial: Trial = JSON.parse(process.argv[2]!);
 if (trial.mutant !== undefined) register('./apply-mutant.js', import.meta.url, { data: trial.mutant });
 const { findScenario } = await import('@barksim/scenarios');
 
-for (let seed = trial.firstSeed; seed < trial.firstSeed + trial.maxSeeds && usedSeconds() < trial.seconds; seed += 1) {
+const endSeed = trial.firstSeed + trial.maxSeeds;
+for (let seed = trial.firstSeed; seed < endSeed && processorSeconds() < trial.seconds; seed += 1) {
   const step = run(seed);
   // Write at once, because the next seed may run out of memory.
   fs.writeSync(1, `${JSON.stringify(step)}\n`);
@@ -30,9 +32,4 @@ function run(seed: number): Step {
     // For example, a check trips over a state that should be impossible. `barksim fuzz` would fail too.
     return { property: 'an error in the run', seen: String(error) };
   }
-}
-
-function usedSeconds(): number {
-  const { user, system } = process.cpuUsage();
-  return (user + system) / 1e6;
 }
