@@ -1,4 +1,5 @@
 /** Computes the event list's rows. Each row is either a visible event or a collapsed range of hidden events. */
+import { countLeading } from '@barksim/checkers/internal';
 import { counted } from '@barksim/sim-core';
 import {
   abbreviate,
@@ -156,14 +157,7 @@ export function listHeightOf(rows: readonly Row[], viewHeight: number): number {
 
 /** Returns the index of the last item whose key is at most `wanted`, or 0. The items must be sorted by key. */
 export function findLastAtMost<T>(items: readonly T[], wanted: number, keyOf: (item: T) => number): number {
-  let low = 0;
-  let high = items.length - 1;
-  while (low < high) {
-    const middle = (low + high + 1) >> 1;
-    if (keyOf(items[middle]!) <= wanted) low = middle;
-    else high = middle - 1;
-  }
-  return low;
+  return Math.max(0, countLeading(items.length, (at) => keyOf(items[at]!) <= wanted) - 1);
 }
 
 const MAX_KINDS = 3;
