@@ -13,6 +13,7 @@ type MessageChange<Program extends AnyProgram> = (
   message: MessageOf<Program>,
   state: StateOf<Program>,
   peer: NodeId,
+  host: HostOf<Program>,
 ) => MessageOf<Program> | undefined;
 
 /** Calls `around` for each message and timer. It must call `handle` to run the original handler. */
@@ -46,7 +47,7 @@ export function sendsEarly<Program extends AnyProgram>(type: MessageOf<Program>[
 export function changesSent<Program extends AnyProgram>(change: MessageChange<Program>): Wrapper<Program> {
   return aroundEvents<Program>((handle, host, state) => {
     const changing = (method: 'send' | 'sendWhenDurable') => (to: NodeId, message: MessageOf<Program>) => {
-      const changed = change(message, state, to);
+      const changed = change(message, state, to, host);
       if (changed !== undefined) host[method](to, changed);
     };
     handle(wrapHost(host, { send: changing('send'), sendWhenDurable: changing('sendWhenDurable') }));
@@ -57,7 +58,7 @@ export function changesReceived<Program extends AnyProgram>(change: MessageChang
   return (program) => ({
     ...program,
     onMessage(state, message, from, host) {
-      const changed = change(message, state, from);
+      const changed = change(message, state, from, host);
       if (changed !== undefined) program.onMessage(state, changed, from, host);
     },
   });

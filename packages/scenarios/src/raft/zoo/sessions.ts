@@ -1,7 +1,7 @@
 /** Known bugs in client sessions. */
 import { correctRaftRules } from '@barksim/barkfs-nodes/raft';
 import { override } from '../../override.ts';
-import { withHost } from '../../wrappers.ts';
+import { changesReceived, withHost } from '../../wrappers.ts';
 import {
   ANSWERED_WHEN_APPLIED,
   EXACTLY_ONCE,
@@ -36,16 +36,10 @@ export const sessionBugs: readonly PlantedRaftBug[] = [
     source: 'dissertation 6.3',
     expectedProperties: ['raft/log-matching', STORES_AGREE, SNAPSHOT_SOUND, EXACTLY_ONCE],
     needs: ['sessions'],
-    wrap: (program) => ({
-      ...program,
-      onMessage(state, message, from, host) {
-        const stampMicros = host.clock.wall();
-        const received =
-          message.type === 'append-entries'
-            ? { ...message, entries: message.entries.map((entry) => ({ ...entry, stampMicros })) }
-            : message;
-        program.onMessage(state, received, from, host);
-      },
+    wrap: changesReceived((message, _state, _from, host) => {
+      const stampMicros = host.clock.wall();
+      if (message.type !== 'append-entries') return message;
+      return { ...message, entries: message.entries.map((entry) => ({ ...entry, stampMicros })) };
     }),
   }),
   raftBug({
