@@ -209,6 +209,12 @@ export const PUBLISHED = [
     packages: ['verdaccio'],
     shows: 'npm registry',
     app: command('verdaccio/bin/verdaccio', `--config config.yaml --listen 0.0.0.0:${PORT}`),
+    defects: [
+      {
+        violation: /process\/recovers: app answers every (?:PUT|GET) \/words request with status 500/,
+        description: "It doesn't sync a package's metadata, so that package may return 500 after a power loss.",
+      },
+    ],
     requests: [
       {
         method: 'PUT',
