@@ -8,6 +8,7 @@ import { REFUSED } from '@barksim/sim-core';
 import { projectMap } from '../current-project.ts';
 import { memoize } from '../memoize.ts';
 import { overlayOf, toProjectPath, type Build } from '../paths/build-overlay.ts';
+import { hasEntry } from '../paths/exact-names.ts';
 import { standingOf } from '../paths/git-files.ts';
 import { Mounts, type Mount } from '../paths/mounts.ts';
 import { isInside, toSimulatedPath } from '../paths/paths.ts';
@@ -16,7 +17,6 @@ import { noteInput } from '../paths/real-inputs.ts';
 import { INSTALLED, Visibility } from '../paths/visibility.ts';
 import { isBarksimBuild } from '../program-files.ts';
 import { outsideOfGuests } from './current-guest.ts';
-import { hasEntry } from './exact-names.ts';
 
 /** A simulated process's initial working directory. */
 export const WORKING_DIRECTORY = '/app';
@@ -117,7 +117,8 @@ export class Project {
     const { all, spelledRight } = this.#mounts;
     if (spelledRight.has(file) || !all.some(([, inside]) => file !== inside && isInside(file, inside))) return true;
     const { dir, base } = path.posix.parse(file);
-    const isRight = hasEntry(path.dirname(this.toHost(file)), base) && this.isSpelledRight(dir);
+    const directory = path.dirname(this.toHost(file));
+    const isRight = outsideOfGuests(() => hasEntry(directory, base)) && this.isSpelledRight(dir);
     if (isRight) spelledRight.add(file);
     return isRight;
   }

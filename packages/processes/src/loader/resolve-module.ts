@@ -2,8 +2,8 @@
 import path from 'node:path';
 import { projectMap } from '../current-project.ts';
 import { outsideOfGuests } from '../guest/current-guest.ts';
-import { misspellsPackage } from '../guest/exact-names.ts';
 import { toProjectPath } from '../paths/build-overlay.ts';
+import { misspellsPackage } from '../paths/exact-names.ts';
 import { isInSameProject } from '../paths/project-boundary.ts';
 import { noteInput } from '../paths/real-inputs.ts';
 import { findModule } from './find-module.ts';
@@ -23,7 +23,7 @@ export function resolveModule(request: string, importer: string, by: ResolvedBy)
   const known = ofImporter?.get(request);
   if (known !== undefined) return known;
   const file = findModule(request, importer, by).path;
-  if (file === undefined || misspellsPackage(request, importer, file)) return undefined;
+  if (file === undefined || outsideOfGuests(() => misspellsPackage(request, importer, file))) return undefined;
   if (path.isAbsolute(request) && !outsideOfGuests(() => isInSameProject(toProjectPath(file), toProjectPath(importer))))
     return undefined;
   resolved[by].set(importer, (ofImporter ?? new Map<string, string>()).set(request, file));

@@ -1,9 +1,11 @@
-/** Tells whether Linux would find a file under a name. Other systems ignore case, or allow a `\`. */
+/**
+ * Tells whether Linux would find a file under a name. Other systems ignore case, or allow a `\`. Don't use this inside a
+ * simulated process.
+ */
 import fs from 'node:fs';
 import path from 'node:path';
 import { ignoringErrors } from '../cache-directory.ts';
 import { projectMap } from '../current-project.ts';
-import { outsideOfGuests } from './current-guest.ts';
 
 const PACKAGE_NAME = /^(?:@[^/]+\/)?\w[^/:]*(?=\/|$)/;
 
@@ -14,7 +16,7 @@ const listings = projectMap<string, ReadonlySet<string>>();
 export function hasEntry(directory: string, name: string): boolean {
   if (listings.get(directory)?.has(name) === true) return true;
   // A directory can allow access without allowing a listing.
-  const names = outsideOfGuests(() => ignoringErrors(() => fs.readdirSync(directory))) ?? [name];
+  const names = ignoringErrors(() => fs.readdirSync(directory)) ?? [name];
   listings.set(directory, new Set(names));
   return names.includes(name);
 }
@@ -26,7 +28,7 @@ export function misspellsPackage(request: string, importer: string, found: strin
   for (let folder = path.dirname(importer); ; folder = path.dirname(folder)) {
     const link = path.join(folder, 'node_modules', name);
     const parts = name.startsWith('@') ? [link, path.dirname(link)] : [link];
-    const target = outsideOfGuests(() => (fs.existsSync(link) ? fs.realpathSync.native(link) : undefined));
+    const target = fs.existsSync(link) ? fs.realpathSync.native(link) : undefined;
     // An alias from `tsconfig.json` may have the name of a package, too.
     if (target !== undefined && found.startsWith(target + path.sep))
       return !parts.every((part) => hasEntry(path.dirname(part), path.basename(part)));
