@@ -23,7 +23,11 @@ export const BANK = { sql: [BANK_TABLES, ACCOUNTS], always: BANK_CHECKS };
  * @param {string} command
  * @param {readonly string[]} inputs
  */
-const migratedBank = (command, inputs) => ({ migrate: { command, inputs }, sql: [ACCOUNTS], always: BANK_CHECKS });
+const migratedBank = (command, inputs) => ({
+  migrate: { command, inputs: [...inputs, '../../shared'] },
+  sql: [ACCOUNTS],
+  always: BANK_CHECKS,
+});
 
 const BANK_OF_DOCUMENTS = {
   migrate: { command: `node ${BANK_COLLECTIONS}`, inputs: [BANK_COLLECTIONS] },
@@ -76,8 +80,8 @@ export const DATABASE_CLIENTS = [
     },
     defects: [
       {
-        violation: /process\/no-crash: unhandled rejection: Error: read ECONNRESET/,
-        description: 'It crashes if a connection breaks while it completes a job, even in plain Node.js.',
+        violation: /process\/no-crash: unhandled rejection: Error: (?:read ECONNRESET|Connection terminated)/,
+        description: "It crashes if a connection breaks while it records a job's result, even in plain Node.js.",
       },
     ],
   },
