@@ -133,6 +133,12 @@ export const DATABASE_CLIENTS = [
     env: { PRISMA_SCHEMA_ENGINE_BINARY: '/bin/false', CHECKPOINT_DISABLE: '1' },
     build: ['prisma', 'generate'],
     postgres: BANK,
+    defects: [
+      {
+        violation: /process\/no-crash: uncaught error: terminating connection due to administrator command/,
+        description: 'It crashes if PostgreSQL ends a session right after the login, even in plain Node.js.',
+      },
+    ],
   },
   {
     name: 'typeorm',
