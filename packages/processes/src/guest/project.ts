@@ -11,11 +11,11 @@ import { overlayOf, toProjectPath, type Build } from '../paths/build-overlay.ts'
 import { hasEntry } from '../paths/exact-names.ts';
 import { standingOf } from '../paths/git-files.ts';
 import { Mounts, type Mount } from '../paths/mounts.ts';
-import { isInside, toSimulatedPath } from '../paths/paths.ts';
+import { isInside, toHostPath, toSimulatedPath } from '../paths/paths.ts';
 import { findProjectRoot } from '../paths/project-boundary.ts';
 import { noteInput } from '../paths/real-inputs.ts';
 import { INSTALLED, Visibility } from '../paths/visibility.ts';
-import { isBarksimBuild } from '../program-files.ts';
+import { isBarksimBuild, packageDirectoryOf } from '../program-files.ts';
 import { outsideOfGuests } from './current-guest.ts';
 
 /** A simulated process's initial working directory. */
@@ -58,6 +58,8 @@ export class Project {
   readonly #options: ProjectOptions;
   readonly #onHidden: (file: string, remedy: string) => void;
   readonly #reported = new Set<string>();
+  /** The simulated directories of the workspace packages that the process has imported. */
+  readonly #linked = new Set<string>();
   /** The most recently read file, cached because programs read files in many chunks. */
   #lastRead: { readonly file: string; readonly bytes: Uint8Array } | undefined = undefined;
   #visibility: Visibility | undefined = undefined;
@@ -138,7 +140,24 @@ export class Project {
   /** Whether the path belongs to the project or an installed package. The file doesn't have to exist. */
   covers(file: string): boolean {
     const real = toSimulatedPath(toProjectPath(this.toHost(file)));
-    return isInside(real, this.#directory) ? !this.#isLocal(real) : INSTALLED.test(file) || this.#leadsToPackage(file);
+    if (isInside(real, this.#directory)) return !this.#isLocal(real);
+    return INSTALLED.test(file) || this.#leadsToPackage(file) || this.#isLinked(file);
+  }
+
+  /** Shows the package of an imported module, if it's elsewhere in the workspace, so that it can read its own files. */
+  showPackageOf(file: string): void {
+    if (!isInside(file, WORKSPACE) || INSTALLED.test(file) || this.#isLinked(file)) return;
+    const host = toProjectPath(this.toHost(file));
+    const directory = outsideOfGuests(() => packageDirectoryOf(host));
+    const isOwnAncestor = isInside(this.#directory, toSimulatedPath(directory));
+    if (!isOwnAncestor && !isBarksimBuild(host)) this.#linked.add(this.toInside(directory));
+  }
+
+  /** Returns the real path that a file's imports start from. Processes can't see links, so they can't resolve them. */
+  toImporter(file: string): string {
+    const directory = path.posix.dirname(file);
+    if (!INSTALLED.test(file) || !this.has(directory)) return this.toHost(file);
+    return path.join(toHostPath(this.#targetOf(directory)), path.posix.basename(file));
   }
 
   /** Whether the process sees a real file or directory at this path. */
@@ -217,6 +236,11 @@ export class Project {
   #leadsToPackage(file: string): boolean {
     if (this.#options.isMounted !== true) return isInside(this.#directory, file);
     return file === WORKSPACE && this.#mounts.all.length > 1;
+  }
+
+  #isLinked(file: string): boolean {
+    if (this.#linked.size === 0 || !isInside(file, WORKSPACE) || LOCAL_DIRECTORIES.test(file)) return false;
+    return this.#linked.values().some((directory) => isInside(file, directory) || isInside(directory, file));
   }
 
   #isLocal(real: string): boolean {

@@ -191,11 +191,15 @@ export class ModuleFiles {
     // A package outside the project might be given the path of a project file.
     const startsAtImporter = isReal && !project.isWritable(request);
     const normalized = path.isAbsolute(request) ? path.normalize(request) : request;
+    const origin = this.#found.has(importer) ? project.toHost(importer) : project.toImporter(importer);
     const real = startsAtImporter
-      ? this.#search(project.toHost(normalized), project.toHost(importer), by)
+      ? this.#search(project.toHost(normalized), origin, by)
       : this.#search(project.toHost(targetOf(request, importer)), main, by);
     if (real === undefined || !project.isSpelledRight(project.toInside(real))) return undefined;
-    return project.mayImport(project.toInside(real), importer) ? this.#note(real) : undefined;
+    const file = project.toInside(real);
+    if (!project.mayImport(file, importer)) return undefined;
+    if (!PATH.test(request)) project.showPackageOf(file);
+    return this.#note(real);
   }
 
   /** Resolves a request on the real disk. The arguments and the result are real paths. */

@@ -33,7 +33,9 @@ function compareWithNode(request: string, importer: string, by: ResolvedBy): str
   const outcome = outcomeFrom(importer);
   if (by === 'import' && outcome !== FOUND) return outcome;
   // A module that is also visible from the root folder belongs to the machine, for example through NODE_PATH.
-  return outcomeFrom(path.resolve('/index.js')) === outcome ? undefined : outcome;
+  // An import ignores that variable.
+  const isGlobal = outcomeFrom(path.resolve('/index.js')) === outcome && tryImport(request, importer) !== outcome;
+  return isGlobal ? undefined : outcome;
 }
 
 /** Resolves an import inside a hook, because `import.meta.resolve` only accepts a parent behind a flag. */
