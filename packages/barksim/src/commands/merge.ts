@@ -15,6 +15,7 @@ import { CampaignReports, REPORT_OPTIONS } from '../cli/campaign-reports/campaig
 import { defineCommand } from '../cli/command.ts';
 import { SCENARIO_OPTIONS, withScenarioOptions } from '../cli/named-scenario.ts';
 import { historyOf } from '../output/campaign-history.ts';
+import { printProblem } from '../output/terminal.ts';
 import { findScenarioOfFile } from '../project/catalog.ts';
 
 export const mergeCommand = defineCommand({
@@ -31,6 +32,7 @@ export const mergeCommand = defineCommand({
     const { terminal, ...catalog } = await withScenarioOptions(context, args);
     const reports = new CampaignReports(terminal, args);
     const { campaigns, result, files } = mergeShards(args.directories);
+    for (const { warning } of campaigns) if (warning !== undefined) printProblem(terminal, warning);
     const latest = campaigns.at(-1)!;
     const smallFiles = new Map<string, string>();
     const failures = result.failures.map((each) => {

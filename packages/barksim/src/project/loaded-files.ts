@@ -43,31 +43,48 @@ export function hashLoadedFiles(
   return hashes;
 }
 
-/** Calls `load`, and also returns the environment variables that the user's modules have read by name meanwhile. */
-export async function recordVariables<Result>(load: () => Promise<Result>): Promise<[Result, Record<string, string>]> {
+export interface UsedVariables {
+  /** The values of those that were read by name. */
+  readonly named: Record<string, string>;
+  /** Whether the whole environment was listed or copied. */
+  isCopied: boolean;
+}
+
+/** Calls `load`, and also returns the environment variables that the user's modules have used meanwhile. */
+export async function recordVariables<Result>(load: () => Promise<Result>): Promise<[Result, UsedVariables]> {
   const { env } = process;
-  const variables: Record<string, string> = {};
-  // Copying the whole environment looks at each variable before reading it. Most of them differ between machines.
+  const used: UsedVariables = { named: {}, isCopied: false };
+  // A copy looks at each variable's descriptor before reading it.
   let enumerated: PropertyKey | undefined;
+  const read = (name: string, caller: string | undefined): string | undefined => {
+    const value = env[name];
+    if (typeof value === 'string' && name !== enumerated && isUserModule(caller)) used.named[name] ??= value;
+    enumerated = undefined;
+    return value;
+  };
   process.env = new Proxy(env, {
+    ownKeys() {
+      used.isCopied ||= isUserModule(findCaller());
+      return Reflect.ownKeys(env);
+    },
     getOwnPropertyDescriptor(_env, name) {
       enumerated = name;
       return Reflect.getOwnPropertyDescriptor(env, name);
     },
-    get(_env, name: string) {
-      const value = env[name];
-      if (typeof value === 'string' && name !== enumerated && isUserModule(getCallSites(2)[1]?.scriptName))
-        variables[name] ??= value;
-      enumerated = undefined;
-      return value;
-    },
+    get: (_env, name: string) => read(name, findCaller()),
+    has: (_env, name: string) => read(name, findCaller()) !== undefined,
     set: (_env, name, value) => Reflect.set(env, name, value),
   });
   try {
-    return [await load(), variables];
+    return [await load(), used];
   } finally {
     process.env = env;
   }
+}
+
+/** Returns the script that has caused the current trap. Built-ins such as `Object.entries` have none. */
+function findCaller(): string | undefined {
+  return getCallSites(4).find(({ scriptName }, depth) => depth >= 2 && scriptName !== '')?.scriptName;
 }
 
 function isUserModule(script = ''): boolean {

@@ -29,6 +29,8 @@ export interface MergedCampaign {
   readonly startedAt: string;
   readonly settings: ShardResult['settings'];
   readonly workers: number;
+  /** Names build output that differed between the shards. */
+  readonly warning: string | undefined;
   /** Only has the findings if the campaign is left out of the totals. */
   readonly result: CampaignResult;
 }
@@ -187,7 +189,7 @@ function mergeCampaign(all: readonly Attempt[], isOneOfMany: boolean, missing: s
   const shards = Array.from(byNumber.values(), (group) => chooseAttempt(group, missing)).sort(
     (left, right) => left.shard.number - right.shard.number,
   );
-  const outsideChange = findOutsideChange(shards);
+  const outsideChange = findChangedFile(shards, 'outside');
   if (outsideChange !== undefined) missing.push(outsideChange);
   const { count } = first.shard;
   const where = isOneOfMany ? ` (seeds ${identity.seeds}, code ${version.slice(0, 10)})` : '';
@@ -206,7 +208,16 @@ function mergeCampaign(all: readonly Attempt[], isOneOfMany: boolean, missing: s
   const results = [...findings, ...included.map(({ result }) => result)];
   const result = addResults(results, Math.max(...results.map(({ wallMillis }) => wallMillis)));
   const workers = shards.reduce((sum, shard) => sum + shard.workers, 0);
-  return { identity, commit, version, startedAt, settings, workers, result };
+  return {
+    identity,
+    commit,
+    version,
+    startedAt,
+    settings,
+    workers,
+    result,
+    warning: findChangedFile(shards, 'inside'),
+  };
 }
 
 /** Treats a broken attempt as an interrupted one if another attempt has since run the seed that it stopped at. */
@@ -233,13 +244,16 @@ function chooseAttempt(attempts: readonly Attempt[], missing: string[]): Attempt
   return chosen;
 }
 
-/** A commit stands for the build output in its repository, but says nothing about code outside of it. */
-function findOutsideChange(shards: readonly Attempt[]): string | undefined {
-  const remedy = 'delete the outdated one, and run its shard again';
+/**
+ * Describes the first file that differs between two shards. A commit says nothing about code outside its repository, so
+ * that's a problem. Build output inside it only gets a warning, because many builds aren't reproducible.
+ */
+function findChangedFile(shards: readonly Attempt[], where: 'inside' | 'outside'): string | undefined {
+  const remedy = 'If one of them is outdated, delete it and run its shard again';
   for (const [at, one] of shards.entries()) {
     for (const other of shards.slice(at + 1)) {
-      const name = listChangedFiles(one, other).find((each) => each.startsWith('../'));
-      if (name !== undefined) return `${one.file} and ${other.file} ran different versions of ${name}; ${remedy}`;
+      const name = listChangedFiles(one, other).find((each) => each.startsWith('../') === (where === 'outside'));
+      if (name !== undefined) return `${one.file} and ${other.file} used different versions of ${name}. ${remedy}`;
     }
   }
   return undefined;

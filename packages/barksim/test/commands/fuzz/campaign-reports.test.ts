@@ -93,7 +93,7 @@ describe('reporters', () => {
     [['--json', '--reporter', 'text'], '--reporter json cannot share standard output with another report'],
     [['--shard', '5/4'], 'invalid --shard "5/4": expected a shard number and a total, such as 1/4'],
     [['--shard', '2/2'], '--shard needs a directory for its results: add --out shards/2'],
-    [['--shard', '7/7'], '--shard 7/7 has no seeds: expected at most 6 shards for 6 seeds'],
+    [['--shard', '7/7'], '--shard 7/7 has no seeds: expected at most one shard for each seed'],
   ])('%j is a usage error', async (options, message) => {
     const { status, stderr } = await barksim([...CAMPAIGN, ...options]);
     expect({ status, stderr }).toEqual({ status: 2, stderr: expect.stringContaining(message) });

@@ -71,7 +71,7 @@ it('a shard resumes with the same command, but not after its code or options cha
   expect((await barksim(command)).stderr).toMatch(/^barksim: the shard in a starts over/);
 });
 
-it.for(['build/rare.mjs', 'ignored.mjs', 'LIMIT'])(
+it.for(['build/rare.mjs', 'ignored.mjs', 'LIMIT', 'COPIED'])(
   'a shard starts over after a change to %s, which Git and the first seed miss',
   SLOW,
   async (changed) => {
@@ -79,7 +79,7 @@ it.for(['build/rare.mjs', 'ignored.mjs', 'LIMIT'])(
       import { defineScenario, nodeProcess } from 'barksim';
       import './ignored.mjs';
       const { LIMIT } = process.env;
-      const copy = { ...process.env };
+      const copy = ${changed === 'COPIED'} && { ...process.env };
       const nodes = { n: nodeProcess('./build/server.mjs', { visibleFiles: ['build'] }) };
       export default defineScenario({ name: 'built', nodes, faults: [], duration: '1s' });`;
     const server = 'setInterval(() => {}, 100);';
@@ -93,15 +93,25 @@ it.for(['build/rare.mjs', 'ignored.mjs', 'LIMIT'])(
     execFileSync('git', ['init', '--quiet'], { cwd: workingDirectory() });
     const command = ['fuzz', 'built', '--seeds', '2', '--shard', '1/1', '--out', 'a'];
     await barksim(command);
-    vi.stubEnv('POD', 'another');
+    if (changed !== 'COPIED') vi.stubEnv('UNUSED', '1');
     expect((await barksim(command)).stderr).toContain('resuming');
-    if (changed === 'LIMIT') vi.stubEnv(changed, '1');
+    if (!changed.endsWith('.mjs')) vi.stubEnv(changed, '1');
     else writeProject({ [changed]: `${readProjectFile(changed)}// edited` });
     expect((await barksim(command)).stderr).toContain('starts over');
     expect((await barksim(command)).stderr).toContain('resuming');
     expect((await barksim(['merge', 'a'])).stdout).toContain(changed === 'LIMIT' ? 'in $LIMIT' : 'different code');
   },
 );
+
+it('warns if shards ran different build output', SLOW, async () => {
+  writeProject({ '.gitignore': 'built.mjs', 'more.sim.mjs': "import './built.mjs';", 'built.mjs': '' });
+  execFileSync('git', ['init', '--quiet'], { cwd: workingDirectory() });
+  await barksim(['fuzz', 'ticks', '--seeds', '2', '--shard', '1/2', '--out', 'a']);
+  writeProject({ 'built.mjs': '// edited' });
+  await barksim(['fuzz', 'ticks', '--seeds', '2', '--shard', '2/2', '--out', 'b']);
+  const stderr = expect.stringContaining('used different versions of built.mjs');
+  expect(await barksim(['merge', 'a', 'b'])).toMatchObject({ status: 0, stderr });
+});
 
 it("doesn't pass if shards ran different code from outside the project", SLOW, async () => {
   const outside = path.join(temporaryFolder('barksim-outside-'), 'library.mjs');
@@ -110,7 +120,7 @@ it("doesn't pass if shards ran different code from outside the project", SLOW, a
   await barksim(['fuzz', 'ticks', '--seeds', '2', '--shard', '1/2', '--out', 'a']);
   fs.writeFileSync(outside, '// edited');
   await barksim(['fuzz', 'ticks', '--seeds', '2', '--shard', '2/2', '--out', 'b']);
-  const stdout = expect.stringMatching(/ran different versions of\s+\.\.\/\S*library\.mjs/);
+  const stdout = expect.stringMatching(/used different versions of\s+\.\.\/\S*library\.mjs/);
   expect(await barksim(['merge', 'a', 'b'])).toMatchObject({ status: 2, stdout });
 });
 
