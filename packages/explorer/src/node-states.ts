@@ -306,8 +306,12 @@ export class NodeStates {
 
   #numberOf(from: NodeId, to: NodeId, message: Typed): number {
     const text = encode(message);
-    const add = (): number => this.messages.push({ from, to, type: message.type, text }) - 1;
-    return this.#messageNumbers.getOrInsertComputed(`${from}>${to} ${text}`, add);
+    const key = `${from}>${to} ${text}`;
+    const known = this.#messageNumbers.get(key);
+    if (known !== undefined) return known;
+    const number = this.messages.push({ from, to, type: message.type, text }) - 1;
+    this.#messageNumbers.set(key, number);
+    return number;
   }
 }
 

@@ -56,7 +56,9 @@ export class ExposedValues {
     if (this.#cluster.nodeKinds[node.id]!.canCheckpoint) return node;
     const { id, name, state, isUp, disk, clockMicros } = node;
     if (state?.exposed === undefined) return node;
-    const names = this.#reads.getOrInsert(view, new Map()).getOrInsert(group, new Map());
+    const reads = this.#reads.get(view) ?? new Map<string, Map<string, boolean>>();
+    const names = reads.get(group) ?? new Map<string, boolean>();
+    this.#reads.set(view, reads.set(group, names));
     const exposed = watchReads(state.exposed, (key) => names.set(key, names.get(key) === true || key in state.exposed));
     return { id, name, state: { ...state, exposed }, isUp, disk, clockMicros };
   }

@@ -70,7 +70,9 @@ export class SimPageCache implements PageCache {
     const write = kind === FILE_WRITE && this.#failedFiles.has(file) ? widenToPages(given) : given;
     this.#nextNumber += 1;
     this.length += 1;
-    this.#dirty.getOrInsert(file, []).push(write);
+    const writes = this.#dirty.get(file);
+    if (writes === undefined) this.#dirty.set(file, [write]);
+    else writes.push(write);
   }
 
   /** Returns the dirty writes, oldest first. */
