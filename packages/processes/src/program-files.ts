@@ -5,6 +5,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { ContractError, listCallers } from '@barksim/sim-core';
 import { withoutGuards } from '@barksim/sim-core/internal';
+import { ignoringErrors } from './cache-directory.ts';
 
 const OWN_PACKAGES = withoutGuards(() => path.dirname(packageDirectoryOf(fileURLToPath(import.meta.url))));
 
@@ -70,6 +71,14 @@ export function checkInstalled(option: string, names: readonly string[], program
 /** Returns the nearest directory with a `package.json`, falling back to the file's own directory. */
 export function packageDirectoryOf(file: string): string {
   return findPackage(file) ?? path.dirname(file);
+}
+
+/** Like `packageDirectoryOf`, but skips a `package.json` without a name, which only marks a folder's module type. */
+export function findNamedPackage(file: string): string | undefined {
+  const directory = findPackage(file);
+  if (directory === undefined) return undefined;
+  const name = ignoringErrors(() => JSON.parse(fs.readFileSync(path.join(directory, 'package.json'), 'utf8')).name);
+  return name === undefined ? findNamedPackage(directory) : directory;
 }
 
 /** Converts module names to absolute paths, dropping any that aren't files. */

@@ -15,7 +15,7 @@ import { isInside, toHostPath, toSimulatedPath } from '../paths/paths.ts';
 import { findProjectRoot } from '../paths/project-boundary.ts';
 import { noteInput } from '../paths/real-inputs.ts';
 import { INSTALLED, Visibility } from '../paths/visibility.ts';
-import { isBarksimBuild, packageDirectoryOf } from '../program-files.ts';
+import { findNamedPackage, isBarksimBuild } from '../program-files.ts';
 import { outsideOfGuests } from './current-guest.ts';
 
 /** A simulated process's initial working directory. */
@@ -148,9 +148,10 @@ export class Project {
   showPackageOf(file: string): void {
     if (!isInside(file, WORKSPACE) || INSTALLED.test(file) || this.#isLinked(file)) return;
     const host = toProjectPath(this.toHost(file));
-    const directory = outsideOfGuests(() => packageDirectoryOf(host));
-    const isOwnAncestor = isInside(this.#directory, toSimulatedPath(directory));
-    if (!isOwnAncestor && !isBarksimBuild(host)) this.#linked.add(this.toInside(directory));
+    const directory = outsideOfGuests(() => findNamedPackage(host));
+    if (directory === undefined || isBarksimBuild(host) || isInside(this.#directory, toSimulatedPath(directory)))
+      return;
+    this.#linked.add(this.toInside(directory));
   }
 
   /** Returns the real path that a file's imports start from. Processes can't see links, so they can't resolve them. */
@@ -177,6 +178,7 @@ export class Project {
    * may import anything, because it can only have been loaded at the user's request, through the `substitutes` option.
    */
   mayImport(file: string, importer: string): boolean {
+    if (file.includes('/.git/')) return false;
     if (!this.#hidesModule(file) || this.#hidesModule(importer)) return true;
     this.#report(file, 'create it with cachedBuild, or add it to visibleFiles');
     return false;
@@ -244,7 +246,9 @@ export class Project {
   }
 
   #isLocal(real: string): boolean {
-    return isInside(real, this.#directory) && LOCAL_DIRECTORIES.test(real.slice(this.#directory.length));
+    const roots = [this.#directory, ...this.#mounts.all.map(([root]) => root)];
+    const innermost = roots.find((root) => isInside(real, root));
+    return innermost !== undefined && LOCAL_DIRECTORIES.test(real.slice(innermost.length));
   }
 
   /** Returns the real path of an existing file, with symbolic links resolved. */

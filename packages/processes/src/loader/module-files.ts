@@ -196,10 +196,7 @@ export class ModuleFiles {
       ? this.#search(project.toHost(normalized), origin, by)
       : this.#search(project.toHost(targetOf(request, importer)), main, by);
     if (real === undefined || !project.isSpelledRight(project.toInside(real))) return undefined;
-    const file = project.toInside(real);
-    if (!project.mayImport(file, importer)) return undefined;
-    if (!PATH.test(request)) project.showPackageOf(file);
-    return this.#note(real);
+    return project.mayImport(project.toInside(real), importer) ? this.#note(real) : undefined;
   }
 
   /** Resolves a request on the real disk. The arguments and the result are real paths. */
@@ -210,6 +207,7 @@ export class ModuleFiles {
 
   #note(real: string): string {
     const file = this.#guest.project.toInside(real);
+    if (!this.#found.has(file)) this.#guest.project.showPackageOf(file);
     this.#found.add(file);
     return file;
   }

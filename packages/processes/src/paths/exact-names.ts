@@ -1,6 +1,6 @@
 /**
- * Tells whether Linux would find a file under a name. Other systems ignore case, or allow a `\`. Don't use this inside a
- * simulated process.
+ * Tells whether Linux would find a file under a name. Other systems ignore case, or allow a `\`. Don't use this inside
+ * a simulated process.
  */
 import fs from 'node:fs';
 import path from 'node:path';

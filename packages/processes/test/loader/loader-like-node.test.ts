@@ -471,8 +471,9 @@ it('lets a linked package find its own files and dependencies, as in a pnpm work
   const program = writeProject({
     'api/main.cjs': main,
     'api/package.json': '{}',
-    'lib/package.json': '{ "version": "1.2.3" }',
-    'lib/index.js': `module.exports = require('node:fs').readFileSync(__dirname + '/package.json', 'utf8');`,
+    'lib/package.json': '{ "name": "lib", "main": "cjs/index.js" }',
+    'lib/cjs/package.json': '{ "type": "commonjs" }',
+    'lib/cjs/index.js': `module.exports = require('node:fs').readFileSync(__dirname + '/../package.json', 'utf8');`,
     'lib/node_modules/inner/index.js': 'module.exports = "inner";',
     'node_modules/.pnpm/outer/node_modules/outer/index.js': '',
     'node_modules/.pnpm/outer/node_modules/beside/index.js': 'module.exports = "beside";',
@@ -483,4 +484,13 @@ it('lets a linked package find its own files and dependencies, as in a pnpm work
     fs.symlinkSync(path.join(modules, '../..', target), path.join(modules, path.basename(target)), 'junction');
   const expected = execFileSync(process.execPath, [program], { encoding: 'utf8' }).trim().split('\n');
   expect(await simulate(program)).toEqual(expected);
+});
+
+it("can't reach the repository's .git through a module or a link", async () => {
+  const main = `
+    for (const read of [() => require('../.git/a.json'), () => require('node:fs').readFileSync('link/a.json')])
+      try { console.log(read()); } catch ({ code }) { console.log(code); }`;
+  const program = writeProject({ 'api/main.cjs': main, 'api/package.json': '{}', '.git/a.json': '1' });
+  fs.symlinkSync(path.join(program, '../../.git'), path.join(program, '../link'), 'junction');
+  expect(await simulate(program)).toEqual(['MODULE_NOT_FOUND', 'ENOENT']);
 });
