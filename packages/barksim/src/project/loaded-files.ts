@@ -3,15 +3,19 @@
  * and environment variables. It leaves out installed software, and files that a scenario reads by itself.
  */
 import fs from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { getCallSites } from 'node:util';
-import { ignoringErrors, isInCache } from '@barksim/processes/cache-directory';
+import { digestOf, ignoringErrors, isInCache } from '@barksim/processes/cache-directory';
+import { isBarksimBuild } from '@barksim/processes/program-files';
 import type { RealInput } from '@barksim/processes/real-inputs';
 import { findUpwards, listUserModules } from '@barksim/project';
 import { hashPath, listAllEntries, listNamedPaths } from './code-hash.ts';
 
-/** What's in these directories differs between machines that run the same campaign. */
+const MAX_FRAMES = 30;
+
+/** Linux programs use what's in these directories, and it differs between machines that run the same campaign. */
 const SYSTEM_DIRECTORY = /^\/(?:bin|dev|etc|lib\w*|nix|opt|proc|run|sbin|sys|usr|var)\//;
 
 /**
@@ -27,7 +31,10 @@ export function hashLoadedFiles(
   const root = fs.realpathSync(git === undefined ? project : path.dirname(git));
   const pathsOf = (...kinds: RealInput[0][]): string[] =>
     inputs.flatMap(([kind, file]) => (kinds.includes(kind) ? file : []));
-  const files = pathsOf('module', 'bytes', 'stamp').filter((file) => ignoringErrors(() => fs.statSync(file).isFile()));
+  const isFile = (file: string): boolean => ignoringErrors(() => fs.statSync(file).isFile()) === true;
+  const isSystemFile = (file: string): boolean =>
+    SYSTEM_DIRECTORY.test(file) && !file.startsWith(root + path.sep) && isFile(file);
+  const others = [...listNamedPaths(named), ...pathsOf('stamp').filter(isFile)].filter((file) => !isSystemFile(file));
   const hashes: Record<string, string> = {};
   const add = (file: string, hash: (real: string) => string): void => {
     const real = ignoringErrors(() => fs.realpathSync(file));
@@ -35,58 +42,66 @@ export function hashLoadedFiles(
     const relative = path.relative(root, real).replaceAll(path.sep, '/');
     // There is no relative path to another drive.
     const name = path.isAbsolute(relative) ? `../${relative}` : relative;
-    if (!name.startsWith('../') || !SYSTEM_DIRECTORY.test(real)) hashes[name] ??= hash(real);
+    hashes[name] ??= hash(real);
   };
   // Another seed may load any file in `visibleFiles`.
   for (const each of pathsOf('declared')) add(each, (real) => hashPath(real, listAllEntries));
-  for (const each of [...listUserModules(), ...listNamedPaths(named), ...files]) add(each, hashPath);
+  for (const each of [...listUserModules(), ...pathsOf('module', 'bytes'), ...others]) add(each, hashPath);
   return hashes;
 }
 
-export interface UsedVariables {
-  /** The values of those that were read by name. */
-  readonly named: Record<string, string>;
-  /** Whether the whole environment was listed or copied. */
-  isCopied: boolean;
-}
-
-/** Calls `load`, and also returns the environment variables that the user's modules have used meanwhile. */
-export async function recordVariables<Result>(load: () => Promise<Result>): Promise<[Result, UsedVariables]> {
+/**
+ * Calls `load`, and also returns a hash of each environment variable that the user's modules have used meanwhile,
+ * directly or through a library. The keys look like `$NAME`. More are added if an option such as `env: process.env` is
+ * copied later.
+ */
+export async function recordVariables<Result>(load: () => Promise<Result>): Promise<[Result, Record<string, string>]> {
   const { env } = process;
-  const used: UsedVariables = { named: {}, isCopied: false };
-  // A copy looks at each variable's descriptor before reading it.
-  let enumerated: PropertyKey | undefined;
-  const read = (name: string, caller: string | undefined): string | undefined => {
-    const value = env[name];
-    if (typeof value === 'string' && name !== enumerated && isUserModule(caller)) used.named[name] ??= value;
-    enumerated = undefined;
-    return value;
+  const hashes: Record<string, string> = {};
+  // A later copy happens during a run, where hashing isn't allowed.
+  let afterLoading: Record<string, string> | undefined;
+  const trapName = (trap: 'get' | 'has' | 'getOwnPropertyDescriptor') => (_env: unknown, name: string | symbol) => {
+    if (afterLoading === undefined && typeof name === 'string' && isTrapForUser())
+      hashes[`$${name}`] ??= hashBriefly(env[name]);
+    return Reflect[trap](env, name);
   };
-  process.env = new Proxy(env, {
+  process.env = new Proxy<NodeJS.ProcessEnv>(env, {
+    get: trapName('get'),
+    has: trapName('has'),
+    getOwnPropertyDescriptor: trapName('getOwnPropertyDescriptor'),
+    set: (_env, name, value) => Reflect.set(env, name, value),
     ownKeys() {
-      used.isCopied ||= isUserModule(findCaller());
+      Object.assign(hashes, afterLoading ?? (isTrapForUser() && hashVariables(env)));
       return Reflect.ownKeys(env);
     },
-    getOwnPropertyDescriptor(_env, name) {
-      enumerated = name;
-      return Reflect.getOwnPropertyDescriptor(env, name);
-    },
-    get: (_env, name: string) => read(name, findCaller()),
-    has: (_env, name: string) => read(name, findCaller()) !== undefined,
-    set: (_env, name, value) => Reflect.set(env, name, value),
   });
+  syncBuiltinESMExports();
   try {
-    return [await load(), used];
+    return [await load(), hashes];
   } finally {
+    afterLoading = hashVariables(env);
     process.env = env;
+    syncBuiltinESMExports();
   }
 }
 
-/** Returns the script that has caused the current trap. Built-ins such as `Object.entries` have none. */
-function findCaller(): string | undefined {
-  return getCallSites(4).find(({ scriptName }, depth) => depth >= 2 && scriptName !== '')?.scriptName;
+/** `$*` stands for the list of names, which shows a new variable. */
+function hashVariables(env: NodeJS.ProcessEnv): Record<string, string> {
+  const entries = [...Object.entries(env), ['*', Object.keys(env).sort()] as const];
+  return Object.fromEntries(entries.map(([name, value]) => [`$${name}`, hashBriefly(value)]));
 }
 
-function isUserModule(script = ''): boolean {
-  return listUserModules().includes(script.startsWith('file:') ? fileURLToPath(script) : script);
+/** Such a short hash shows a change, but doesn't give away a password. */
+function hashBriefly(value: unknown): string {
+  return digestOf(value).slice(0, 4);
+}
+
+/** Whether a user's module is on the stack, and neither barksim nor Node.js has caused the current trap by itself. */
+function isTrapForUser(): boolean {
+  const scripts = getCallSites(MAX_FRAMES)
+    .slice(2)
+    .flatMap(({ scriptName }) => (scriptName.startsWith('file:') ? fileURLToPath(scriptName) : scriptName || []));
+  const [caller = ''] = scripts;
+  if (caller.startsWith('node:') || isBarksimBuild(caller)) return false;
+  return listUserModules().some((file) => scripts.includes(file));
 }

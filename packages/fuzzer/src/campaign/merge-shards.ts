@@ -29,7 +29,7 @@ export interface MergedCampaign {
   readonly startedAt: string;
   readonly settings: ShardResult['settings'];
   readonly workers: number;
-  /** Names build output that differed between the shards. */
+  /** Names build output or a variable that differed between the shards. */
   readonly warning: string | undefined;
   /** Only has the findings if the campaign is left out of the totals. */
   readonly result: CampaignResult;
@@ -239,14 +239,17 @@ function chooseAttempt(attempts: readonly Attempt[], missing: string[]): Attempt
   const finished = sorted.findLast(isFinished);
   const chosen = sorted.findLast((each) => !isFinished(each) && !replaces(finished, each)) ?? finished!;
   const other = sorted.find((each) => each.code !== chosen.code || listChangedFiles(each, chosen).length > 0);
-  if (other !== undefined)
-    missing.push(`${chosen.file} and ${other.file} are the same shard with different code; delete one`);
+  if (other !== undefined) {
+    const [name] = listChangedFiles(other, chosen);
+    const difference = name === undefined ? 'different code' : `another version of ${name}`;
+    missing.push(`${chosen.file} and ${other.file} are the same shard with ${difference}; delete one`);
+  }
   return chosen;
 }
 
 /**
  * Describes the first file that differs between two shards. A commit says nothing about code outside its repository, so
- * that's a problem. Build output inside it only gets a warning, because many builds aren't reproducible.
+ * that's a problem. Build output and variables only get a warning, because they often differ between machines.
  */
 function findChangedFile(shards: readonly Attempt[], where: 'inside' | 'outside'): string | undefined {
   const remedy = 'If one of them is outdated, delete it and run its shard again';

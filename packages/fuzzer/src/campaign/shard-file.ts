@@ -63,7 +63,10 @@ export interface ShardIdentity {
   readonly code: string;
   /** A hash of each other argument that affects the result, by its name in messages, such as `--env`. */
   readonly settings: Readonly<Record<string, string>>;
-  /** A hash of each file that the shard is known to use, by its path from the repository's root. Never open these. */
+  /**
+   * A hash of each file that the shard is known to use, by its path from the repository's root, and of each variable,
+   * as `$NAME`. A shard file may be untrusted, so never open these paths.
+   */
   readonly loaded: Readonly<Record<string, string>>;
 }
 

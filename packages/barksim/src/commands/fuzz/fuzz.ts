@@ -43,7 +43,7 @@ import { printError, printHarnessError, printProblem } from '../../output/termin
 import { entryFilesOf } from '../../project/catalog.ts';
 import { hashCode } from '../../project/code-hash.ts';
 import { currentCommit } from '../../project/commit.ts';
-import { hashLoadedFiles, recordVariables, type UsedVariables } from '../../project/loaded-files.ts';
+import { hashLoadedFiles, recordVariables } from '../../project/loaded-files.ts';
 import { runCampaignWithoutStories } from '../../runs/runs.ts';
 import { EarlyReport } from './early-report.ts';
 import { explainFailure, type ExplainOptions } from './explain-failure.ts';
@@ -117,7 +117,7 @@ export const fuzzCommand = defineCommand({
   ],
   async execute(context, args) {
     const open = () => openScenario(context, args.scenario, args);
-    const [opened, variables] = args.shard === undefined ? [await open(), undefined] : await recordVariables(open);
+    const [opened, variables] = args.shard === undefined ? [await open(), {}] : await recordVariables(open);
     const wanted = readPlan(opened, args, context);
     return untilInterrupted(async (signal, leaveSummary) => {
       const plan: FuzzPlan = { ...wanted, variables, signal, leaveSummary };
@@ -132,8 +132,8 @@ export const fuzzCommand = defineCommand({
 
 interface FuzzPlan extends OpenScenario {
   readonly args: FuzzArguments;
-  /** For a shard, the environment variables that the scenario files have read. */
-  readonly variables: UsedVariables | undefined;
+  /** For a shard, a hash of each environment variable that the scenario files have read. */
+  readonly variables: Readonly<Record<string, string>>;
   /** The whole campaign's seeds, across all shards. */
   readonly seeds: SeedSequence;
   /** Whether other shards run some of the seeds. `--shard 1/1` only makes a campaign resumable. */
@@ -417,11 +417,7 @@ async function openShard({ project }: CommandContext, plan: FuzzPlan): Promise<S
     commit: currentCommit() ?? null,
     code: hashCode(directory, named),
     settings: hashSettings(plan),
-    loaded: {
-      ...hashLoadedFiles(directory, named, inputs),
-      // This isn't a setting, because it differs between the machines of a campaign.
-      ...(plan.variables!.isCopied && { 'the environment': digestOf(Object.entries(process.env).toSorted()) }),
-    },
+    loaded: { ...hashLoadedFiles(directory, named, inputs), ...plan.variables },
   });
   const seedsRun = store.earlier?.result.seedsRun;
   if (seedsRun !== undefined)
@@ -434,17 +430,12 @@ async function openShard({ project }: CommandContext, plan: FuzzPlan): Promise<S
 }
 
 /** Hashes the arguments in `ShardIdentity.settings`, because some can contain secrets. */
-function hashSettings({ terminal, args, variables }: FuzzPlan): Record<string, string> {
-  const { named } = variables!;
+function hashSettings({ terminal, args }: FuzzPlan): Record<string, string> {
   const settings: (readonly [string, unknown])[] = [
     ['its files', terminal.namedScenario && args.scenario],
     // Having a time budget changes which trials run, but its length only decides when to stop.
     ['--time', args.time !== undefined],
     ...SHARD_SETTINGS.map((name) => [`--${name}`, args[name as keyof FuzzArguments]] as const),
-    // Such a short hash shows a change, but doesn't give away a password.
-    ...Object.keys(named)
-      .toSorted()
-      .map((name) => [`$${name}`, digestOf(named[name]).slice(0, 4)] as const),
   ];
   const given = settings.filter(([, value]) => value !== undefined && value !== false);
   return Object.fromEntries(given.map(([name, value]) => [name, digestOf(value)]));

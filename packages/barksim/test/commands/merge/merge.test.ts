@@ -79,8 +79,8 @@ it.for(['build/rare.mjs', 'ignored.mjs', 'LIMIT', 'COPIED'])(
       import { defineScenario, nodeProcess } from 'barksim';
       import './ignored.mjs';
       const { LIMIT } = process.env;
-      const copy = ${changed === 'COPIED'} && { ...process.env };
-      const nodes = { n: nodeProcess('./build/server.mjs', { visibleFiles: ['build'] }) };
+      const env = ${changed === 'COPIED'} ? process.env : {};
+      const nodes = { n: nodeProcess('./build/server.mjs', { visibleFiles: ['build'], env }) };
       export default defineScenario({ name: 'built', nodes, faults: [], duration: '1s' });`;
     const server = 'setInterval(() => {}, 100);';
     writeProject({
@@ -99,7 +99,7 @@ it.for(['build/rare.mjs', 'ignored.mjs', 'LIMIT', 'COPIED'])(
     else writeProject({ [changed]: `${readProjectFile(changed)}// edited` });
     expect((await barksim(command)).stderr).toContain('starts over');
     expect((await barksim(command)).stderr).toContain('resuming');
-    expect((await barksim(['merge', 'a'])).stdout).toContain(changed === 'LIMIT' ? 'in $LIMIT' : 'different code');
+    expect((await barksim(['merge', 'a'])).stdout).toContain('the same shard with another version of');
   },
 );
 
