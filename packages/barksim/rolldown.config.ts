@@ -50,12 +50,11 @@ const COMMAND_LINE = /[/\\]barksim[/\\](src|dist)[/\\]main\./;
 
 /**
  * Most commands end within seconds, and V8's optimizing compilers would spend up to a quarter of that processor time on
- * code that doesn't stay hot. So we make them wait longer.
+ * code that doesn't stay hot. So we make them wait longer. Workers also start with a young generation that fits most
+ * runs, so that a run's objects die there instead of being copied and promoted.
  */
-const OPTIMIZE_LATER = [
-  "for (const flag of ['--invocation-count-for-maglev=2000', '--invocation-count-for-turbofan=30000'])",
-  "  process.getBuiltinModule('node:v8').setFlagsFromString(flag);",
-];
+const V8_FLAGS = '--invocation-count-for-maglev=2000 --invocation-count-for-turbofan=30000 --min-semi-space-size=32';
+const TUNE_V8 = `process.getBuiltinModule('node:v8').setFlagsFromString('${V8_FLAGS}');`;
 
 const traceablePrograms: Plugin = {
   name: 'traceable-programs',
@@ -68,7 +67,7 @@ const traceablePrograms: Plugin = {
         '#!/usr/bin/env node',
         'process.setSourceMapsEnabled(true);',
         ...(RUNS_CAMPAIGNS.test(id) ? ["process.getBuiltinModule('node:module').enableCompileCache();"] : []),
-        ...(COMMAND_LINE.test(id) ? OPTIMIZE_LATER : []),
+        ...(COMMAND_LINE.test(id) ? [TUNE_V8] : []),
         `const program = await import(${JSON.stringify(`./${path.basename(id, TRACEABLE)}`)});`,
         'export default program.default;',
       ].join('\n');
