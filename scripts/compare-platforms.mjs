@@ -96,7 +96,8 @@ async function findFailures() {
 
 /** @type {(platform: Platform, args: string) => Promise<string>} */
 async function replay(platform, args) {
-  const output = await barksim(platform, `replay ${args}`, VIOLATED);
+  // Under an emulator, a BarkFS replay can take longer than the usual limit.
+  const output = await barksim(platform, `replay ${args} --seed-time 10m`, VIOLATED);
   return /fingerprint\s+([\da-f]{16})/.exec(output)?.[1] ?? assert.fail(`${output}\nExpected a fingerprint.`);
 }
 
