@@ -71,5 +71,7 @@ function findFailure(file) {
     return `${error}`;
   }
   if (exitCode === undefined) return `still running after ${DURATION_MICROS / SECOND} s`;
+  // Only tests that run natively get here, so a skip means that the simulation lacks something.
+  if (lastNote.startsWith('1..0 # Skipped')) return `skips itself: ${lastNote}`;
   return exitCode === 0 ? undefined : `exits with code ${exitCode}: ${lastNote}`;
 }
