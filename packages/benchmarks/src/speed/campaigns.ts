@@ -22,7 +22,7 @@ export interface Campaign {
 }
 
 export const CAMPAIGNS: readonly Campaign[] = [
-  { scenario: 'raft/bench', seeds: 1_000, baseline: '2b6ed5ae' },
+  { scenario: 'raft/bench', seeds: 1_000, baseline: '5b55f662' },
   { scenario: 'raft/swarm', seeds: 300, baseline: '391bdcb1' },
   { scenario: 'barkfs/swarm', seeds: 100, baseline: 'e82ed654' },
   { scenario: 'counter', seeds: 20, project: 'examples/counter', baseline: 'e82ed654' },
