@@ -34,8 +34,8 @@ export const CAMPAIGNS: readonly Campaign[] = [
     scenario: 'sharding',
     seeds: 1,
     project: 'examples/protocols',
-    failing: { bug: 'forgets-requests', seed: 272 },
-    baseline: '391bdcb1',
+    failing: { bug: 'forgets-requests', seed: 25 },
+    baseline: '5b55f662',
   },
 ];
 
