@@ -10,6 +10,7 @@ import {
   originOf,
   runSeed,
   usualEndMicros,
+  withoutServerRecordings,
   type Failure,
   type Plan,
   type Scenario,
@@ -51,7 +52,8 @@ function wholeRun(scenario: Scenario, plan: Plan): { plan: Plan; untilMicros: nu
 
 /** Whether the scenario's bug-free variant passes with the failure's seed and faults. */
 export function passesControl({ control }: Exhibit, { seed, plan }: Failure): boolean {
-  return runSeed(control, seed, wholeRun(control, plan)).verdict === 'pass';
+  // The control sends other requests, so it needs the real servers, which may not be the recorded builds.
+  return runSeed(control, seed, wholeRun(control, withoutServerRecordings(plan))).verdict === 'pass';
 }
 
 export function check(exhibit: Exhibit): ExhibitResult {
