@@ -4,6 +4,14 @@ import { defaultExclude, defineConfig, mergeConfig, type ViteUserConfig } from '
 
 const IS_LONG_RUN = process.env['BARKSIM_LONG_TESTS'] === '1';
 
+/** Most code under test doesn't stay hot, and every core has a worker, so V8's background threads only compete. */
+const V8_FLAGS = [
+  '--invocation-count-for-maglev=2000',
+  '--invocation-count-for-turbofan=30000',
+  '--min-semi-space-size=32',
+  '--single-threaded-gc',
+];
+
 const config: ViteUserConfig = defineConfig({
   test: {
     include: ['test/**/*.test.{ts,mjs}'],
@@ -11,8 +19,11 @@ const config: ViteUserConfig = defineConfig({
     setupFiles: fileURLToPath(new URL('vitest.setup.ts', import.meta.url)),
     // Node.js loads the other packages itself. Vite's loader would slow down every call between their modules.
     server: { deps: { external: [/\/packages\/[\w-]+\/(dist|bundle)\//] } },
-    // Saves Node's own function for `withSourceMaps` before vitest replaces it.
-    execArgv: ['--import=data:text/javascript,Error[Symbol.for("barksim.prepareStackTrace")]=Error.prepareStackTrace'],
+    execArgv: [
+      // Saves Node's own function for `withSourceMaps` before vitest replaces it.
+      '--import=data:text/javascript,Error[Symbol.for("barksim.prepareStackTrace")]=Error.prepareStackTrace',
+      ...V8_FLAGS,
+    ],
     // By default, vitest leaves one core idle.
     maxWorkers: '100%',
     // These timeouts only exist to stop a hung test.

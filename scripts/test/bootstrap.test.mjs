@@ -130,7 +130,7 @@ describe('a build', () => {
     },
   );
 
-  it("bypasses turbo's cache if a source outside src has changed", () => {
+  it("bypasses turbo's cache if a source outside src has changed", SLOW, () => {
     const turbo = path.join(WORKSPACE_ROOT, 'node_modules/turbo/bin/turbo');
     const options = { cwd: WORKSPACE_ROOT, env: { ...process.env, TURBO_TELEMETRY_DISABLED: '1' }, maxBuffer: 2 ** 26 };
     /** @type {{ tasks: { directory: string, inputs: object }[] }} */
@@ -204,7 +204,7 @@ describe('the setup lock', () => {
   /** @param {import('node:child_process').ChildProcess} child */
   const ended = (child) => new Promise((resolve) => child.on('exit', resolve));
 
-  it('allows one process at a time, and replaces the lock of a dead process', async () => {
+  it('allows one process at a time, and replaces the lock of a dead process', SLOW, async () => {
     const dead = spawnSync(process.execPath, ['--eval', '']).pid;
     write(`lock/${dead}`, '');
     await Promise.all(Array.from({ length: 4 }, () => ended(contender())));

@@ -1,7 +1,7 @@
 /** Tests the default faults for state machines, the assumptions that limit them, and what barksim says about both. */
 import { learnAndDraw, runSeed, Timeline, type Fault, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { searchSeeds } from '../../../testing/test-kit.ts';
+import { searchSeeds, SLOW } from '../../../testing/test-kit.ts';
 import { always, defineScenario, MILLISECOND, program, SECOND, type Node, type ScenarioOptions } from '../src/index.ts';
 
 type Options = Partial<ScenarioOptions<any, any>>;
@@ -99,7 +99,7 @@ describe('by default, a state machine', () => {
       }
   });
 
-  it('never reads a negative time', () => {
+  it('never reads a negative time', SLOW, () => {
     const checks = [always('positive', ({ server }) => server.every(({ state }: any) => state.readingMicros >= 0))];
     const scenario = scenarioOf({ checks });
     for (let seed = 0; seed < 100; seed += 1) expect(runSeed(scenario, String(seed)).violations).toEqual([]);
@@ -139,7 +139,7 @@ describe('a declared assumption', () => {
     expect(new Set(lost)).toEqual(new Set([0, 1]));
   });
 
-  it('on ordered messages holds under all default faults', () => {
+  it('on ordered messages holds under all default faults', SLOW, () => {
     const counter = program({
       start(node: Node<{ type: 'count'; sentMicros: number }>) {
         node.after('20ms', 'tick');

@@ -10,7 +10,7 @@ import {
 import { listenToPreparations } from '@barksim/sim-core/internal';
 import { scriptNode } from '@barksim/sim-core/testing';
 import { describe, expect, it } from 'vitest';
-import { sized, SLOW } from '../../../testing/test-kit.ts';
+import { sampled, sized, SLOW } from '../../../testing/test-kit.ts';
 import type { FaultChoice } from '../src/faults.ts';
 import { defineScenario, eventually, program, progress, storeClients, type Node } from '../src/index.ts';
 import { storeScenario } from './support.ts';
@@ -30,7 +30,7 @@ describe('a key-value store on one server', () => {
     expect(firstViolation(storeScenario)?.violations).toBeUndefined();
   });
 
-  it.each(['executes-retries', 'answers-at-once'])('is not linearizable with the bug %s', (bug) => {
+  it.each(sampled(['answers-at-once', 'executes-retries'], 1))('is not linearizable with the bug %s', (bug) => {
     const { violations, events } = firstViolation(storeScenario, bug)!;
     const [violation] = violations;
     expect(violation!.property).toBe('linearizable');
@@ -127,23 +127,27 @@ describe('faults', () => {
     return new Set(drawn.flat().map(({ kind }) => kind));
   };
 
-  it('are limited to the listed kinds, unless the scenario asks for all', () => {
+  it('are limited to the listed kinds, unless the scenario asks for all', SLOW, () => {
     expect([...kinds(scenario([]))]).toEqual([]);
     expect([...kinds(scenario(['crash', 'pause']))].toSorted()).toEqual(['crash', 'pause']);
     expect(kinds(scenario('all')).size).toBeGreaterThan(20);
   });
 
-  it('default to the common kinds that the nodes support, unless the scenario lists kinds or draws its own', () => {
-    const options = { name: 'busy', nodes: { server: [3, busy] } } as const;
-    const common = kinds(defineScenario(options));
-    expect([...common]).toEqual(expect.arrayContaining(['call-fault', 'crash', 'partition', 'pause', 'slow-link']));
-    expect(common).not.toContain('deploy');
-    for (const kind of ['crash', 'clock-reset'] as const) common.delete(kind);
-    expect(kinds(scenario({ on: ['server'], except: ['crash'] }))).toEqual(common);
-    expect([...kinds(defineScenario({ ...options, faults: { draw: () => ({ settings: {}, faults: [] }) } }))]).toEqual(
-      [],
-    );
-  });
+  it(
+    'default to the common kinds that the nodes support, unless the scenario lists kinds or draws its own',
+    SLOW,
+    () => {
+      const options = { name: 'busy', nodes: { server: [3, busy] } } as const;
+      const common = kinds(defineScenario(options));
+      expect([...common]).toEqual(expect.arrayContaining(['call-fault', 'crash', 'partition', 'pause', 'slow-link']));
+      expect(common).not.toContain('deploy');
+      for (const kind of ['crash', 'clock-reset'] as const) common.delete(kind);
+      expect(kinds(scenario({ on: ['server'], except: ['crash'] }))).toEqual(common);
+      expect([
+        ...kinds(defineScenario({ ...options, faults: { draw: () => ({ settings: {}, faults: [] }) } })),
+      ]).toEqual([]);
+    },
+  );
 
   it('that lose durable data are drawn only if the scenario allows them', SLOW, () => {
     expect(kinds(scenario('all'))).not.toContain('wipe-disk');

@@ -1,5 +1,6 @@
 import { DAY, faultProblem, HOUR, learnAndDraw, runSeed, SECOND, SeededStreams, type Fault } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
+import { SLOW } from '../../../testing/test-kit.ts';
 import { defineScenario, program, type Node } from '../src/index.ts';
 import { BUILT_IN_KINDS } from '../src/random-faults/kinds/built-in.ts';
 import { drawKind } from '../src/random-faults/kinds/generator.ts';
@@ -35,7 +36,7 @@ describe('a 30-day run', () => {
   it.each([
     ['learned timeouts', 'all'],
     ['multi-day timeouts', { kinds: 'all', timeouts: ['4d'] }],
-  ] as const)('reaches its last day with all faults and %s', (_name, faults) => {
+  ] as const)('reaches its last day with all faults and %s', SLOW, (_name, faults) => {
     const scenario = defineScenario({ name: 'month', nodes, faults, duration: '30d' });
     const reports = Array.from({ length: 30 }, (_, seed) => runSeed(scenario, String(seed)));
     expect(reports.flatMap(({ violations }) => violations)).toEqual([]);

@@ -1,6 +1,7 @@
 /** Tests faults that fire in response to events rather than at a set time. */
 import { MILLISECOND, runSeed, SECOND, type Fault, type Scenario, type Trigger } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
+import { SLOW } from '../../../testing/test-kit.ts';
 import type { FaultOptions } from '../src/faults.ts';
 import { defineScenario, program, type Node } from '../src/index.ts';
 
@@ -116,7 +117,7 @@ describe('a trigger', () => {
     expect(checksOf({ when: 'grows:itmes', isOptional: true })).toEqual({});
   });
 
-  it('stops after 2,000 faults if it is optional, because its fault may keep firing it', () => {
+  it('stops after 2,000 faults if it is optional, because its fault may keep firing it', SLOW, () => {
     const announcer = program({
       start(node: Node<{ type: 'one' }>) {
         node.after('100us', 'announce');

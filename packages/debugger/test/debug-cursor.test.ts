@@ -1,5 +1,6 @@
 import { Timeline, type TimelineEvent } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
+import { SLOW } from '../../../testing/test-kit.ts';
 import { DebugCursor } from '../src/index.ts';
 import { relayScenario } from './support/relay-scenario.ts';
 
@@ -17,13 +18,13 @@ function everyEvent(timeline: Timeline): TimelineEvent[] {
 }
 
 describe('a cursor', () => {
-  it('shows the same events for any window size and checkpoint interval', () => {
+  it('shows the same events for any window size and checkpoint interval', SLOW, () => {
     const expected = everyEvent(new Timeline(scenario, '7'));
     expect(expected.map(({ header }) => header.i)).toEqual(expected.map((_, index) => index));
     for (const sizes of SIZES) expect(everyEvent(new Timeline(scenario, '7', sizes))).toEqual(expected);
   });
 
-  it('finds the same events for any window size and checkpoint interval', () => {
+  it('finds the same events for any window size and checkpoint interval', SLOW, () => {
     const expected = new DebugCursor(new Timeline(scenario, '7'));
     for (const sizes of SIZES) {
       const cursor = new DebugCursor(new Timeline(scenario, '7', sizes));

@@ -5,6 +5,7 @@ import { TraceModel } from '@paulirish/trace_engine';
 import { XMLParser, XMLValidator } from 'fast-xml-parser';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { failureOf, HOUR, runSeed, type Scenario } from '@barksim/sim-core';
+import { SLOW } from '../../../testing/test-kit.ts';
 import { exportFailure, type ExportFormat } from '../src/index.ts';
 import { MAX_EVENTS } from '../src/story/facts/facts.ts';
 import { relayScenario } from './support/relay-scenario.ts';
@@ -57,7 +58,7 @@ describe('JSON lines', () => {
     expect(events.every(({ text }, at) => at === events.length - 1 || text.length > 0)).toBe(true);
   });
 
-  it('start at the first event of a whole run, even if it is longer than a story covers', () => {
+  it('start at the first event of a whole run, even if it is longer than a story covers', SLOW, () => {
     const scenario = { ...relayScenario(1_200), durationMicros: HOUR, draw: () => ({ settings: {}, faults: [] }) };
     const lines = exportAs('jsonl', true, scenario).split('\n');
     expect(lines.length).toBeGreaterThan(MAX_EVENTS + 100);

@@ -1,5 +1,6 @@
 import { Timeline } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
+import { SLOW } from '../../../testing/test-kit.ts';
 import { RunModel } from '../src/model/run-model.ts';
 import { buildOverview } from '../src/model/run-overview.ts';
 import { relayScenario } from './support/relay-scenario.ts';
@@ -33,7 +34,7 @@ describe("a run's overview", () => {
   });
 });
 
-it('finds the same reasons in a batch as for individual events', () => {
+it('finds the same reasons in a batch as for individual events', SLOW, () => {
   const oneByOne = Array.from({ length: model.timeline.totalEvents + 1 }, (_, index) => model.findReasons(index));
   expect(oneByOne.flatMap(({ writes }) => writes)).not.toEqual([]);
   expect(model.findReasonsFrom(0)).toEqual(oneByOne);

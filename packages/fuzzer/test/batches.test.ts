@@ -1,5 +1,6 @@
 import { runSeed, type RunReport } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
+import { SLOW } from '../../../testing/test-kit.ts';
 import { BatchSize } from '../src/campaign/batch-size.ts';
 import { RunSum, type CountedRemark } from '../src/seeds/run-totals.ts';
 import { firstSeeds } from '../src/seeds/seed-sequence.ts';
@@ -40,7 +41,7 @@ it("reports a mismatch if a seed's rerun or its Immer run differs", () => {
   expect(findMismatches(fingerprints, ['0', '2'], run)).toEqual(['1', '2']);
 });
 
-it('a verified campaign compares every third seed with its run in another process', async () => {
+it('a verified campaign compares every third seed with its run in another process', SLOW, async () => {
   const options = { strict: true, untilMicros: 10_000 };
   const catalogUrl = new URL('./support/token-ring.mjs', import.meta.url).href;
   const verifier = new Verifier(tokenRing, firstSeeds(9), options, { every: 3, catalogUrl });

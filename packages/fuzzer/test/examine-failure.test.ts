@@ -1,5 +1,6 @@
 import { MINUTE, runSeed, type NodeSpec, type RuntimeProbe, type Scenario } from '@barksim/sim-core';
 import { defineScenario, eventually, program } from '@barksim/authoring';
+import { SLOW } from '../../../testing/test-kit.ts';
 import { examineFailure, firstRunOf } from '../src/index.ts';
 import { expect, it } from 'vitest';
 
@@ -23,7 +24,7 @@ function examine(scenario: Scenario): ReturnType<typeof examineFailure> {
   return examineFailure(scenario, '1', {}, first);
 }
 
-it('a rerun that skips overtime still detects a difference before the violation', () => {
+it('a rerun that skips overtime still detects a difference before the violation', SLOW, () => {
   let runs = 0;
   expect(examine(stuck(() => 1)).divergence).toBeUndefined();
   expect(examine(stuck(() => (runs += 1))).divergence).toBeDefined();

@@ -173,7 +173,7 @@ describe('`diagnose` finds the cause of', () => {
 
 const CAPTURED_CALLS = ['Date.now', 'Math.random'];
 
-it.each(CAPTURED_CALLS)('strict campaigns detect a reference to %s that a module has stored', (call) => {
+it.each(CAPTURED_CALLS)('strict campaigns detect a reference to %s that a module has stored', SLOW, (call) => {
   const worker = new URL('../dist/seeds/worker.js', import.meta.url).href;
   const task = {
     catalogUrl: CATALOG,

@@ -10,6 +10,7 @@ import {
   type Scenario,
 } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
+import { SLOW } from '../../../testing/test-kit.ts';
 import { mayLeadToHarm, searchHarm } from '../src/harm/search-harm.ts';
 import { firstSeeds, replayFailure, runCampaign } from '../src/index.ts';
 import { tokenRing } from './support/token-ring.mjs';
@@ -119,7 +120,7 @@ it('no branch runs past `untilMicros`', async () => {
   expect(latestMicros).toBeLessThanOrEqual(run.untilMicros);
 });
 
-it('a search that finds no harm falls back to another kind of failure', async () => {
+it('a search that finds no harm falls back to another kind of failure', SLOW, async () => {
   const fragile = program({
     start: (node) => ({ timers: [node.after('1ms', 'tick'), node.after('2ms', 'fail')] }),
     timers: { tick() {}, fail: () => expect.fail('broken') },
@@ -185,7 +186,7 @@ const dice: Scenario = defineScenario({
   },
 });
 
-it('mutants find harm that needs slightly different settings, without adding fault kinds', async () => {
+it('mutants find harm that needs slightly different settings, without adding fault kinds', SLOW, async () => {
   const kinds = new Set<string>();
   const build: Scenario['build'] = (plan, bug) => {
     for (const { kind } of plan.faults) kinds.add(kind);

@@ -248,7 +248,7 @@ describe('a shard with `verify`', () => {
     expect(compare.mock.lastCall![0]).toEqual(compare.mock.calls[0]![0]);
   });
 
-  it.each([false, true])('resumes after a signal during the last comparison, if `bail` is %s', async (bail) => {
+  it.each([false, true])('resumes after a signal during the last comparison, if `bail` is %s', SLOW, async (bail) => {
     const compare = vi.spyOn(Verifier.prototype, 'compareInChildProcess').mockResolvedValue([]);
     await runShard({ ...part, into: 'whole', more: { verify, bail } });
     const stop = new AbortController();

@@ -124,7 +124,7 @@ describe('the shrinker', () => {
     expect(replayFailure(scenario, shrunk)).toMatchObject({ outcome: 'reproduced', isSameRun: true });
   });
 
-  it('drops unneeded messages, but never ends up with more faults than before', async () => {
+  it('drops unneeded messages, but never ends up with more faults than before', SLOW, async () => {
     const heard = (view: WorldView): boolean => (view.stateOf(0) as { heard: number }).heard >= 30;
     const shrinkWith = async (faults: readonly Fault[]) => {
       const scenario = scenarioOf({ settings: { size: 4 }, faults }, { 'heard-thirty': heard });

@@ -32,7 +32,7 @@ describe('the seed decides', () => {
     expect(await linesOfSeeds({ main })).toEqual(['0,1', '1,0']);
   });
 
-  it('whether a timer fires a millisecond early or a little late', async () => {
+  it('whether a timer fires a millisecond early or a little late', SLOW, async () => {
     const main = `
       for (let count = 0; count < 100; count += 1) {
         const start = Date.now();

@@ -5,6 +5,7 @@ import vm from 'node:vm';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { callFromEventLoop, runSeed, SECOND, type Observer } from '@barksim/sim-core';
 import { withoutGuards } from '@barksim/sim-core/internal';
+import { sampled } from '../../../testing/test-kit.ts';
 import { isProgramRunning, outsideOfGuests } from '../src/guest/current-guest.ts';
 import { runPrograms, scenarioOf } from './support/run-programs.ts';
 
@@ -69,7 +70,7 @@ describe.each([
   ['while it is loading', (change: string) => change],
   ['later', (change: string) => `setTimeout(() => { ${change} }, 100)`],
 ])('a change that a process makes %s', (_when, schedule) => {
-  it.each(CHANGES)('is visible only to that process: %s', async (change, isChanged) => {
+  it.each(sampled(CHANGES, 12))('is visible only to that process: %s', async (change, isChanged) => {
     const report = `console.log(${isChanged})`;
     const programs = {
       changer: `${IMPORTS} ${report}; ${schedule(change)};

@@ -3,6 +3,7 @@ import v8 from 'node:v8';
 import vm from 'node:vm';
 import { expect, it } from 'vitest';
 import { callFromEventLoop, runSeed, SECOND, type Scenario } from '@barksim/sim-core';
+import { sampled } from '../../../testing/test-kit.ts';
 import { scenarioOf } from './support/run-programs.ts';
 
 v8.setFlagsFromString('--expose-gc');
@@ -91,7 +92,7 @@ async function countSurvivors(references: Iterable<WeakRef<object>>): Promise<nu
   return survivors.length;
 }
 
-it.each(Object.entries(PROGRAMS))('a run with %s is garbage collected', async (_what, main) => {
+it.each(sampled(Object.entries(PROGRAMS), 5))('a run with %s is garbage collected', async (_what, main) => {
   const views = new Set<WeakRef<object>>();
   const scenario = watched(
     scenarioOf({ main: `${main}\nsetInterval(() => {}, 1_000);` }, { durationMicros: 2 * SECOND }),

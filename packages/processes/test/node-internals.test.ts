@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
+import { SLOW } from '../../../testing/test-kit.ts';
 import { binding, findSymbol } from '../src/node-internals/private-parts.ts';
 
 /** Matches underscore-prefixed members, native bindings, symbols looked up by description, and internal modules. */
@@ -15,7 +16,7 @@ it('uses Node.js internals only in the bindings and node-internals folders', () 
   expect(outside.filter((file) => PRIVATE.test(fs.readFileSync(file, 'utf8')))).toEqual([]);
 });
 
-it('reports which internal API is missing from this Node.js version', () => {
+it('reports which internal API is missing from this Node.js version', SLOW, () => {
   expect(() => binding('fs', 'gone')).toThrow(
     /missing from version \S+ \(gone in the fs binding\): use an earlier release of Node.js/,
   );

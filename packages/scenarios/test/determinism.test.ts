@@ -11,7 +11,7 @@ import { fileURLToPath } from 'node:url';
 import { MILLISECOND, runSeed, SECOND, type RunReport, type Scenario } from '@barksim/sim-core';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { seedsBelow } from '../../../testing/stored-runs.ts';
-import { IS_LONG_RUN, sized, SLOW } from '../../../testing/test-kit.ts';
+import { IS_LONG_RUN, sampled, sized, SLOW } from '../../../testing/test-kit.ts';
 import { findScenario, scenarios } from '../src/index.ts';
 import { mitScenarios } from './raft/mit/labs/index.ts';
 
@@ -94,5 +94,8 @@ function lineOf(scenario: Scenario): string {
 it('golden fingerprints do not change', async () => {
   if (IS_LONG_RUN) return expect([...scenarios, ...mitScenarios].map(lineOf).join('')).toMatchFileSnapshot(GOLDEN);
   const stored = readFileSync(GOLDEN, 'utf8');
-  for (const scenario of scenarios) expect(stored).toContain(`${scenario.name} ${shortHash(scenario)}`);
+  // The swarms reach most of the code, so they always run.
+  const swarms = scenarios.filter(({ name }) => name.endsWith('/swarm'));
+  for (const scenario of new Set([...swarms, ...sampled(scenarios, 4)]))
+    expect(stored).toContain(`${scenario.name} ${shortHash(scenario)}`);
 });

@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { buildOverview, RunModel, storyOf } from '@barksim/debugger';
 import { Timeline } from '@barksim/sim-core';
+import { SLOW } from '../../../testing/test-kit.ts';
 import { findScenario } from '../src/index.ts';
 
 describe('a Raft failure', () => {
@@ -24,7 +25,7 @@ describe('a Raft failure', () => {
     expect(healed!.sides).toEqual([]);
   });
 
-  it('shows the writes discarded by a power loss', () => {
+  it('shows the writes discarded by a power loss', SLOW, () => {
     const { index, node, atMicros } = run.events.findLast((event) => event.kind === 'sync')!;
     const crash = { kind: 'crash', nodes: [run.nodeNames.indexOf(node!)], at: atMicros - 1, until: atMicros } as const;
     const crashed = timeline.withPlan({ ...timeline.plan, faults: [...timeline.plan.faults, crash] });

@@ -173,7 +173,7 @@ function isWorking(world: World, [one, other]: readonly [NodeId, NodeId]): boole
 }
 
 describe('with random faults of all kinds, an impairment limit', () => {
-  it('keeps two of three nodes up and connected at every moment, with time to recover in between', () => {
+  it('keeps two of three nodes up and connected at every moment, with time to recover in between', SLOW, () => {
     const pairs = [
       [0, 1],
       [0, 2],

@@ -22,7 +22,7 @@ describe('exit status 0', () => {
     expect(filesIn('.')).toEqual(['tiny.sim.mjs']);
   });
 
-  it('if a failure no longer occurs with the saved seed or any other', async () => {
+  it('if a failure no longer occurs with the saved seed or any other', SLOW, async () => {
     await barksim(['run', 'ticks', '--bug', 'skips']);
     const file = onlyFailureFile();
     edit(file, (content) => ({ ...content, options: { ...content.options, bug: null } }));

@@ -7,7 +7,7 @@ it.each([
   ['fuzz app=server.js --seeds 1 --workers 1', 1, 'refused: reading /app/signing.txt'],
   ['fuzz app=server.js --seeds 1 --workers 1 --reporter junit', 1, 'refused: reading /app/signing.txt'],
   ['init --yes', 4, 'To do: barksim refused to read /app/signing.txt'],
-])('`%s` reports a git-ignored file that the service needs', async (command, expectedStatus, text) => {
+])('`%s` reports a git-ignored file that the service needs', SLOW, async (command, expectedStatus, text) => {
   writeProject({
     'package.json': { scripts: { start: 'node server.js' } },
     'server.js': "require('fs').readFileSync('signing.txt'); require('http').createServer().listen(3000);",
@@ -67,7 +67,7 @@ it('a test reports a git-ignored file that the scenario needs, unless a process 
 it.each([
   ["fs.existsSync('local.mjs');", 0, 'the scenario file reads /app/local.mjs, which is not in git'],
   ["import '../local.mjs';", 2, "It can't see /app/local.mjs (not in git)"],
-])('reports the git-ignored file when a scenario starts with `%s`', async (line, expectedStatus, text) => {
+])('reports the git-ignored file when a scenario starts with `%s`', SLOW, async (line, expectedStatus, text) => {
   writeProject({
     'package.json': {},
     'server.js': "require('http').createServer((request, response) => response.end()).listen(80);",

@@ -60,7 +60,7 @@ describe('a saved failure', () => {
     expect(await run(fixedDice)).toBe('');
   });
 
-  it('does not count as fixed if a check is undecided, unless that is allowed', async () => {
+  it('does not count as fixed if a check is undecided, unless that is allowed', SLOW, async () => {
     const file = await findBug();
     const undecided = dice({
       onRoll: (_roll, host) => host.probe.always(true, 'dice/no-six', 'a roll below 6', ''),
@@ -74,7 +74,7 @@ describe('a saved failure', () => {
     expect(await run(undecided, { allowsUndecided: true })).toBe('');
   });
 
-  it('counts as fixed if its check only runs on failure and no longer runs', async () => {
+  it('counts as fixed if its check only runs on failure and no longer runs', SLOW, async () => {
     const failing = dice({
       onRoll: (roll, host) => void (roll === 6 && host.probe.always(false, 'dice/no-six', '', 'a six')),
     });
@@ -87,7 +87,7 @@ describe('a saved failure', () => {
     expect(await run(diceWithBug((host) => host.random.next()))).toMatch(/^dice still fails when replaying /);
   });
 
-  it('only warns if it passes on another engine version, until it is renewed', async () => {
+  it('only warns if it passes on another engine version, until it is renewed', SLOW, async () => {
     const file = await findBug();
     const saved = fs.readFileSync(file, 'utf8');
     edit(file, (failure) => (failure.engine = 'older'));
@@ -325,7 +325,7 @@ export default defineScenario({
     });
   });
 
-  it('reports the seed in which a check turns out to be invalid, with a command to reproduce it', async () => {
+  it('reports the seed in which a check turns out to be invalid, with a command to reproduce it', SLOW, async () => {
     fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{}');
     fs.mkdirSync(path.join(workingDirectory(), 'sim'));
     const rarelyInvalid = PLAYER.replace('int(1, 6)', 'int(1, 500)').replace("<= 5 || 'a six'", '!== 6 || 0');

@@ -2,6 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import { failureOf, QUIET_LINK, runSeed } from '@barksim/sim-core';
 import { afterAll, describe, expect, it } from 'vitest';
+import { SLOW } from '../../../../testing/test-kit.ts';
 import { targetOfFailure, traceHandlers, type DebugTarget } from '../../src/index.ts';
 import type { Direction, StepKind } from '../../src/lines/line-types.ts';
 import { briefOf } from '../../src/lines/values.ts';
@@ -41,21 +42,21 @@ describe("the marked event's handler", async () => {
     ]);
   });
 
-  it('is not traced if the run has a different violation', async () => {
+  it('is not traced if the run has a different violation', SLOW, async () => {
     expect(await traceHandlers({ ...failed, savedViolation: { ...failure.violation, eventIndex: 5 } })).toEqual([]);
   });
 
-  it('opens at its first line at the prompt', async () => {
+  it('opens at its first line at the prompt', SLOW, async () => {
     expect((await runScript(failed, ['over'])).transcript).toMatch(/^> +23 .*^\(4\) over.*^> +24 /ms);
   });
 
-  it('opens at its first line on the screen', async () => {
+  it('opens at its first line on the screen', SLOW, async () => {
     const terminal = new EmulatedTerminal([{ target: failed, description: 'doubler' }], 100, 30);
     await expect.poll(async () => (await terminal.lines()).join('\n'), { timeout: 240_000 }).toMatch(/^> +23 /m);
     await terminal.press('q');
   });
 
-  it('opens at its first line in an editor', async () => {
+  it('opens at its first line in an editor', SLOW, async () => {
     const editor = new Editor(failed);
     await editor.request('launch');
     await editor.request('configurationDone');
@@ -132,7 +133,7 @@ describe('a step', () => {
   });
 });
 
-it('the terminal sets breakpoints, shows frames and variables, and explains bad input', async () => {
+it('the terminal sets breakpoints, shows frames and variables, and explains bad input', SLOW, async () => {
   const commands = [
     ['goto start', 'break', 'bt', 'break doubler.mjs', 'break other.mjs:1', 'break doubler.mjs:26'],
     ['break doubler.mjs:5 on client', 'break doubler.mjs:5 on nobody', 'break doubler.mjs:99'],
@@ -145,7 +146,7 @@ it('the terminal sets breakpoints, shows frames and variables, and explains bad 
   await expect(transcript).toMatchFileSnapshot('../golden/line-commands.txt');
 });
 
-it("an editor can stop on a condition, read each frame's variables, and step", async () => {
+it("an editor can stop on a condition, read each frame's variables, and step", SLOW, async () => {
   const editor = new Editor(target);
   await editor.request('launch', { target: 'doubler' });
   const { breakpoints } = await editor.request('setBreakpoints', {

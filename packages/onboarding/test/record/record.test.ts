@@ -54,7 +54,7 @@ describe('barksim record', () => {
     expect(filesIn('sim')).toEqual(['service.sim.mjs']);
   });
 
-  it("uses the scenario's settings, saves decoded bodies and skips requests to a mock", async () => {
+  it("uses the scenario's settings, saves decoded bodies and skips requests to a mock", SLOW, async () => {
     const { outcome, stdout } = await record(`
       import http from 'node:http';
       const bank = http.createServer((request, response) => response.end('paid')).listen(0).unref();

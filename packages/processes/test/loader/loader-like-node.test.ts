@@ -6,6 +6,7 @@ import path from 'node:path';
 import { ResolverFactory } from 'oxc-resolver';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { SECOND } from '@barksim/sim-core';
+import { SLOW } from '../../../../testing/test-kit.ts';
 import { testProcess, type TestProcessOptions } from '../support/test-process.ts';
 import { runPrograms } from '../support/run-programs.ts';
 
@@ -376,7 +377,7 @@ const MANIFESTS: Readonly<Record<string, object>> = {
 };
 
 // oxlint-disable-next-line vitest/expect-expect -- `expectLikeNode` has the assertion
-it('resolves each shape of package.json like Node.js', () => {
+it('resolves each shape of package.json like Node.js', SLOW, () => {
   const subpaths = ['', '/a.js', '/lib/a.js', '/private/a.js'];
   const probe = (name: string): string => `
     import { createRequire } from 'node:module';

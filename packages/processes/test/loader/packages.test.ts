@@ -1,5 +1,6 @@
 /** Published packages that run unchanged, as a server and its client on two nodes. */
 import { expect, it } from 'vitest';
+import { sampled } from '../../../../testing/test-kit.ts';
 import { runPrograms } from '../support/run-programs.ts';
 
 const GET = `console.log(await (await fetch('http://server/hello/42')).text());`;
@@ -91,7 +92,7 @@ const PROGRAMS: Readonly<Record<string, { readonly server: string; readonly clie
   },
 };
 
-it.each(Object.entries(PROGRAMS))('runs %s', async (_name, programs) => {
+it.each(sampled(Object.entries(PROGRAMS), 3))('runs %s', async (_name, programs) => {
   const { report, output } = await runPrograms(programs, {
     waitFor: ({ peers }) =>
       peers.includes('client') ? [`server:${programs.server.includes('1883') ? 1_883 : 80}`] : [],

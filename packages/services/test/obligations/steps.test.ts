@@ -54,7 +54,7 @@ it.each(TESTED)('a workload is tested if %s', SLOW, async (_what, scenario) => {
   expect(await firstRun(scenario)).toEqual({ verdict: 'pass', gaps: [], warnings: [] });
 });
 
-it('lists every misspelled route in an otherwise working step, and still runs the seeds', async () => {
+it('lists every misspelled route in an otherwise working step, and still runs the seeds', SLOW, async () => {
   const result = await runCampaign({ scenario: scenarios.misspelled, seeds: firstSeeds(2), checksSample: false });
   expect([verdictOf(result), result.seedsRun]).toEqual(['untested', 2]);
   expect(result.gaps).toMatchObject([{ subject: 'POST board/nots' }, { subject: 'POST board/serch' }]);
@@ -77,7 +77,7 @@ it('warns if every write is redirected and its values never reach a table', SLOW
   expect((await firstRun(scenarios.onlySession)).warnings).toEqual(['writes/succeed: each write is redirected']);
 });
 
-it('counts missing routes requested by the setup or by retries, in any seed', async () => {
+it('counts missing routes requested by the setup or by retries, in any seed', SLOW, async () => {
   const { tested } = await callFromEventLoop(() => runSeed(scenarios.misspelledElsewhere, '1'));
   expect(tested.routes).toEqual({ 'POST board/lgoin': 0, 'POST board/nots': 0, 'POST board/notes': 1 });
 });
@@ -93,7 +93,7 @@ it('masks a secret in a counted route', async () => {
   expect(Object.keys(tested.routes!)).toEqual([expect.stringMatching(/^POST board\/(?!opensesame).{10}$/)]);
 });
 
-it("masks the secrets in a failed run's plan, which still replays", async () => {
+it("masks the secrets in a failed run's plan, which still replays", SLOW, async () => {
   const { plan, verdict, fingerprint, faultsFired } = await callFromEventLoop(() => runSeed(scenarios.secretCall, '1'));
   expect(JSON.stringify(plan)).not.toMatch(/opensesame|hocuspocus/);
   expect(new Set(plan.usualRoutes!['board']).size).toBe(2);
@@ -102,7 +102,7 @@ it("masks the secrets in a failed run's plan, which still replays", async () => 
   expect(replayed).toMatchObject({ verdict, fingerprint, plan });
 });
 
-it("masks the secrets in a passing run's faults, in its report and in the debugger", () =>
+it("masks the secrets in a passing run's faults, in its report and in the debugger", SLOW, () =>
   callFromEventLoop(() => {
     const scenario = scenarios.secretCall;
     const fault = {
@@ -119,4 +119,5 @@ it("masks the secrets in a passing run's faults, in its report and in the debugg
     expect(runSeed(scenario, '1', { plan: report.plan }).fingerprint).toBe(report.fingerprint);
     const timeline = new Timeline(scenario, '1', { plan });
     expect(JSON.stringify([report, timeline.plan, faultStatuses(timeline.worldAt(1))])).not.toContain('opensesame');
-  }));
+  }),
+);

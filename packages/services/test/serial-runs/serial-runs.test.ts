@@ -105,7 +105,7 @@ describe('serialRuns', () => {
     expect(await run(bank.withKey, 'trial-1')).toMatchObject({ verdict: 'pass', affectedCalls: [{}] });
   });
 
-  it('masks a secret in paths and in JSON keys, and still replays', async () => {
+  it('masks a secret in paths and in JSON keys, and still replays', SLOW, async () => {
     const failure = failureOf(bank.secretPath, await run(bank.secretPath, 'trial-0'))!;
     expect(failure.plan.script!.expected!.how).toContain('waits before POST ledger/**********');
     expect(JSON.stringify(failure)).not.toContain('opensesame');

@@ -9,7 +9,11 @@ import { mean, rate } from '../support/statistics.ts';
 const CONSTANT: Partial<LinkOptions> = { delay: { kind: 'constant', micros: 100 } };
 const MILLION = 1_000_000;
 
-/** Sends `count` numbered notes from n1 to n2, one every `everyMicros`, and waits until all have arrived. */
+/**
+ * Sends `count` numbered notes from n1 to n2, one every `everyMicros`, and waits until all have arrived. A note that is
+ * sent after another one has arrived counts as its effect, and the engine watches long chains closely. So it's much
+ * faster to send thousands of notes all at once.
+ */
 function sendMany(count: number, everyMicros: number, setup: Setup, trace?: (line: TraceLine) => void): World {
   const world = worldOf({ link: CONSTANT, ...setup }, '1', trace === undefined ? {} : { trace });
   const host = hostOf(world, 0);
@@ -44,7 +48,7 @@ describe('burst loss', () => {
 
   it('has the rate, burst lengths and gaps of the Gilbert-Elliott model', () => {
     const fault: Fault = { kind: 'loss', at: 0, ppm: 20_000, burstPpm: 800_000 };
-    const lost = missing(sendMany(COUNT, 10, { faults: [fault] }), COUNT);
+    const lost = missing(sendMany(COUNT, 0, { faults: [fault] }), COUNT);
     // The link is bad for a fraction enter / (enter + leave) of all messages. Burst and gap lengths are geometric, with
     // means of 1 / leave and 1 / enter.
     expect(Math.abs(rate(lost, (each) => each) - 20 / 220)).toBeLessThan(0.008);
@@ -57,7 +61,7 @@ describe('burst loss', () => {
 
   it('has a separate loss probability for each state in the network options', () => {
     const burstLoss = { enterPpm: 500_000, leavePpm: 500_000, badLossPpm: 400_000, goodLossPpm: 100_000 };
-    const lost = missing(sendMany(20_000, 10, { link: { ...CONSTANT, burstLoss } }), 20_000);
+    const lost = missing(sendMany(20_000, 0, { link: { ...CONSTANT, burstLoss } }), 20_000);
     expect(Math.abs(rate(lost, (each) => each) - 0.25)).toBeLessThan(0.013);
   });
 
@@ -86,9 +90,9 @@ describe('duplication with `afterMicros`', () => {
   const fault: Fault = { kind: 'duplication', at: 0, ppm: 100_000, afterMicros: 3 * MILLION, spreadMicros: MILLION };
 
   it('delivers messages again at the given rate and time', () => {
-    const world = sendMany(10_000, 10, { link: CONSTANT, faults: [fault] });
+    const world = sendMany(10_000, 1, { link: CONSTANT, faults: [fault] });
     const late = received(world, 1)
-      .map(({ atMicros, message }) => atMicros - Number(message.text) * 10)
+      .map(({ atMicros, message }) => atMicros - Number(message.text))
       .filter((delay) => delay > 100);
     expect(Math.abs(late.length / 10_000 - 0.1)).toBeLessThan(0.012);
     expect(Math.min(...late)).toBeGreaterThanOrEqual(3 * MILLION);
@@ -295,7 +299,7 @@ describe('a corrupted message', () => {
 
   it('occurs at the combined rate of the fault and the link', () => {
     const link = { ...CONSTANT, corruptPpm: 100_000 };
-    const world = sendMany(20_000, 10, { link, faults: [{ kind: 'corruption', at: 0, ppm: 200_000 }] });
+    const world = sendMany(20_000, 0, { link, faults: [{ kind: 'corruption', at: 0, ppm: 200_000 }] });
     // 1 - 0.9 * 0.8
     expect(Math.abs(world.network.counts.corrupted / 20_000 - 0.28)).toBeLessThan(0.013);
     expect(received(world, 1)).toHaveLength(20_000 - world.network.counts.corrupted);

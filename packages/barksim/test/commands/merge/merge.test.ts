@@ -30,7 +30,7 @@ it('reports the same result as an unsharded campaign', async () => {
   ]);
 });
 
-it('reports the findings of the other shards if one is missing', async () => {
+it('reports the findings of the other shards if one is missing', SLOW, async () => {
   await barksim([...CAMPAIGN, '--shard', '1/2', '--out', 'a']);
   fs.mkdirSync(path.join(workingDirectory(), 'b'));
   const { status, stdout } = await barksim(['merge', 'a', 'b', '--reporter', 'github']);
@@ -46,7 +46,7 @@ it('exits with 2 if a shard is missing and the others pass', async () => {
   expect(await barksim(['merge', 'a'])).toMatchObject({ status: 2, stdout });
 });
 
-it('reports the failures of a campaign with other options, and the commands that reproduce them', async () => {
+it('reports the failures of a campaign with other options, and the commands that reproduce them', SLOW, async () => {
   const [failure] = parsed(await barksim([...CAMPAIGN, '--shard', '1/1', '--out', 'a', '--json'])).failures;
   await barksim(['fuzz', 'ticks', '--seeds', '2', '--shard', '1/1', '--out', 'b']);
   const merged = await barksim(['merge', 'a', 'b', '--json']);

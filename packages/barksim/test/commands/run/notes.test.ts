@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { workingDirectory } from '../../../../../testing/test-kit.ts';
+import { SLOW, workingDirectory } from '../../../../../testing/test-kit.ts';
 import { barksim } from '../../support/run-barksim.ts';
 
 /** Returns the lines before the report. */
@@ -26,7 +26,7 @@ it('prints the same lines for a run and for its replay', async () => {
   expect(await notesOf('replay', file, '--programs', `app=${program}`)).toBe('');
 });
 
-it("prints the state machines' key decisions", async () => {
+it("prints the state machines' key decisions", SLOW, async () => {
   const { stdout } = await barksim(['run', 'raft/steady', '--until', '1200ms', '--notes']);
   expect(stdout).toMatch(/^ +[\d.]+s {2}n\d +becomes leader of term \d/m);
 });

@@ -49,7 +49,7 @@ describe('shrink', () => {
     expect(readProjectFile(later.replace('.small', ''))).toBe(readProjectFile(file));
   });
 
-  it('says that it was interrupted and how to continue', async () => {
+  it('says that it was interrupted and how to continue', SLOW, async () => {
     const file = await saveLongFailure();
     const found = readFailureFile(path.resolve(workingDirectory(), file));
     const small = (await shrinkFailure(findScenario('raft/swarm')!, found, { signal: AbortSignal.abort() }))!;
@@ -93,7 +93,7 @@ describe('fuzz', () => {
     expect(unshrunk.smallFile).toBeNull();
   });
 
-  it('prints its verdict before it shrinks', async () => {
+  it('prints its verdict before it shrinks', SLOW, async () => {
     const countShrunk = (): number => filesIn('out').filter((name) => name.endsWith('.small.json')).length;
     const shrunkAtVerdict: number[] = [];
     const stderr = new Writable({

@@ -4,7 +4,7 @@ import { PassThrough } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { gunzipSync } from 'node:zlib';
 import { beforeEach, expect, it } from 'vitest';
-import { filesIn, writeProject } from '../../../../../testing/test-kit.ts';
+import { filesIn, SLOW, writeProject } from '../../../../../testing/test-kit.ts';
 import { barksim, parsed } from '../../support/run-barksim.ts';
 import { FAILING, readProjectFile, saveFailure, writeTinyProject } from '../../support/tiny-project.ts';
 
@@ -26,7 +26,7 @@ it.each([
   expect(readProjectFile('page.html').includes('id="simulator"')).toBe(hasSimulator);
 });
 
-it('the page shows the smallest run first, whichever of the two files is passed', async () => {
+it('the page shows the smallest run first, whichever of the two files is passed', SLOW, async () => {
   const file = await saveFailure();
   const { file: smallFile } = parsed(await barksim(['shrink', file, '--max-events', '100', '--json']));
   const page = file.replace('.json', '.html');
@@ -40,7 +40,7 @@ it('the page shows the smallest run first, whichever of the two files is passed'
   }
 });
 
-it("a seed's page is named after its scenario, seed and bug", async () => {
+it("a seed's page is named after its scenario, seed and bug", SLOW, async () => {
   const { stdout } = await barksim(['view', ...FAILING, '--seed', '3']);
   expect(stdout.trim()).toBe(path.join('barksim-failures', 'ticks.seed-3.bug-skips.run.html'));
 });
@@ -54,7 +54,7 @@ it('a diagram is printed, and is the same for a seed and its failure file', asyn
   });
 });
 
-it('a campaign writes pages only with --out', async () => {
+it('a campaign writes pages only with --out', SLOW, async () => {
   const campaign = ['fuzz', ...FAILING, '--seeds', '1', '--no-shrink'];
   await barksim(campaign);
   await barksim([...campaign, '--out', 'out']);
@@ -70,7 +70,7 @@ it.each(['view', 'replay'])('%s refuses a page, and says where failure files com
   });
 });
 
-it('in a terminal, view says what to do with the file', async () => {
+it('in a terminal, view says what to do with the file', SLOW, async () => {
   const createStream = () => Object.assign(new PassThrough(), { isTTY: true });
   const streams = { stdin: createStream(), stdout: createStream() };
   await barksim(['view', ...FAILING, '--out', 'page.html'], { streams, env: { TERM: 'xterm' } });
