@@ -1,6 +1,6 @@
 /** How time, timers, errors and exiting behave in a simulated process. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { callFromEventLoop, runSeed, SECOND, Timeline } from '@barksim/sim-core';
 import { runPrograms, scenarioOf } from './support/run-programs.ts';
 
@@ -20,6 +20,22 @@ describe('a run with processes', () => {
     const before = [Date, setTimeout, Math.random, process.listeners('uncaughtException')];
     await runPrograms({ main: 'setTimeout(() => {}, 5)' });
     expect([Date, setTimeout, Math.random, process.listeners('uncaughtException')]).toEqual(before);
+  });
+
+  it("hides a program's uncaught errors from the monitors of the real process", async () => {
+    const monitor = vi.fn<(error: Error) => void>();
+    process.on('uncaughtExceptionMonitor', monitor);
+    onTestFinished(() => void process.off('uncaughtExceptionMonitor', monitor));
+    await runPrograms({ exits: 'process.nextTick(process.exit)', throws: 'process.nextTick(() => null.field)' });
+    expect(monitor).not.toHaveBeenCalled();
+    expect(process.listeners('uncaughtExceptionMonitor')).toContain(monitor);
+  });
+
+  it('reports an error in a tick, even if the real process captures uncaught errors', async () => {
+    process.setUncaughtExceptionCaptureCallback(() => {});
+    onTestFinished(() => process.setUncaughtExceptionCaptureCallback(null));
+    const { report } = await runPrograms({ main: `process.nextTick(() => { throw new Error('boom'); })` });
+    expect(report.violations[0]?.seen).toContain('Error: boom');
   });
 
   it('is identical with and without Immer in strict mode', async () => {

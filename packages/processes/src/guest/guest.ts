@@ -29,7 +29,7 @@ import {
 } from '@barksim/sim-core';
 import type { Inside } from '../inside.ts';
 import { OwnChanges } from '../isolation/own-changes.ts';
-import { endsSoon, handleFatalError, runTicksAndReactions } from '../node-internals/ticks.ts';
+import { endsSoon, resetAsyncScopes, runTicksAndReactions } from '../node-internals/ticks.ts';
 import { HIDDEN_SETTINGS } from '../paths/visibility.ts';
 import { currentStack, inOneLine, partsOfError, placeInStack, withHostPaths, withPlace } from '../source-positions.ts';
 import { TcpStack } from '../tcp/tcp-stack.ts';
@@ -268,8 +268,8 @@ export class Guest {
         this.busyLoops.checkReactions();
         return;
       } catch (error) {
-        // This calls the realm's error listener, which calls `fail`.
-        handleFatalError(error, false);
+        this.fail(error, 'uncaughtException');
+        resetAsyncScopes(new ProcessEnded());
       }
     }
   }
@@ -353,7 +353,7 @@ export class Guest {
    */
   endTerminated(): void {
     this.exitCode ??= 137;
-    do handleFatalError(new ProcessEnded(), false);
+    do resetAsyncScopes(new ProcessEnded());
     while (!endsSoon(() => this.#drain()));
   }
 

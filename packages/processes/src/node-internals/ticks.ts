@@ -12,10 +12,10 @@ import { required } from './private-parts.ts';
 export const runTicksAndReactions: () => void = takeMethod('_tickCallback');
 
 /**
- * Emits `uncaughtException` on the real process. We rely on this private function to also reset Node's stack of async
- * ids, which no public function does. Without the reset, Node.js aborts after an error in a tick.
+ * Resets Node's stack of async ids, which no public function does. Without the reset, Node.js aborts after an error in
+ * a tick. This also emits `uncaughtException` on the real process, so pass an error that the realm's listener ignores.
  */
-export const handleFatalError: (error: unknown, isFromPromise: boolean) => boolean = takeMethod('_fatalException');
+export const resetAsyncScopes: (ignored: unknown) => void = takeMethod('_fatalException');
 
 /** How long queued `nextTick` and promise callbacks can run, in real time, before they are assumed to hang. */
 const DRAIN_MILLIS = 500;

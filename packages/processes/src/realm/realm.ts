@@ -216,9 +216,9 @@ function replaceOwnGlobal(name: string): void {
   replace(globalThis, name, accessors);
 }
 
-/** Replaces the test runner's listeners, which would report errors in simulated processes as test failures. */
+/** Replaces the listeners of a test runner or debugger, which would take a simulated process's errors for their own. */
 function replaceListeners(event: any, listener: (...args: any[]) => void): void {
-  const originals = process.listeners(event);
+  const originals = process.rawListeners(event) as (typeof listener)[];
   undoSteps.push(() => {
     process.removeAllListeners(event);
     for (const original of originals) process.on(event, original);
@@ -271,6 +271,7 @@ export const processRealm: Realm = {
     if (hasMarks()) replace(Function.prototype, 'toString', { value: textWithoutCounters });
     replaceListeners('unhandledRejection', onRejection);
     replaceListeners('uncaughtException', onException);
+    replaceListeners('uncaughtExceptionMonitor', () => {});
     undoSteps.push(promiseHooks.onInit(onPromise));
     startIsolation(sharedObjects);
     // Reapply the process's changes if barksim left the realm mid-event, such as to write a trace or start a thread.
