@@ -70,7 +70,7 @@ export const STEPS = [
     updates: "a failing seed for each wrong solution, and the course's output",
     line: tests(
       'course/test/exercises.test.ts',
-      'course/test/demonstrations.test.ts',
+      'course/test/demonstrations.long.test.ts',
       'barksim/test/commands/learn/learn.long.test.ts',
     ),
   },

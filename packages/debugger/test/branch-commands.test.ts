@@ -2,6 +2,7 @@ import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { Timeline, type Failure } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
+import { SLOW } from '../../../testing/test-kit.ts';
 import { targetOfFailure, type DebugTarget } from '../src/index.ts';
 import { buildFolder } from './support/compile.ts';
 import { answerTo } from './support/debug-script.ts';
@@ -47,7 +48,7 @@ describe('branch', () => {
 });
 
 describe('a branch', () => {
-  it('can be listed, and compared with the run or another branch', async () => {
+  it('can be listed, and compared with the run or another branch', SLOW, async () => {
     const commands = ['goto 30', 'branch crash n1', 'branch crash n2'];
     expect((await answerTo(target, ...commands, 'branches')).split('\n')).toHaveLength(2);
     const [left, right] = (await answerTo(target, ...commands, 'compare crash-n1-30')).split('\n');
@@ -58,7 +59,7 @@ describe('a branch', () => {
     );
   });
 
-  it('can be saved as a failure file', async () => {
+  it('can be saved as a failure file', SLOW, async () => {
     const file = join(buildFolder('branches'), 'saved.json');
     rmSync(file, { force: true });
     const commands = ['next rumor', 'branch delay 1ms'];

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Scenario } from '@barksim/sim-core';
+import { SLOW } from '../../../testing/test-kit.ts';
 import type { DebugTarget } from '../src/index.ts';
 import { answerTo } from './support/debug-script.ts';
 import { relayScenario } from './support/relay-scenario.ts';
@@ -18,7 +19,7 @@ describe('step and back', () => {
     expect(await arrival('step', 's 10')).toBe(11);
   });
 
-  it('show the same world at the same event', async () => {
+  it('show the same world at the same event', SLOW, async () => {
     const views = ['state n1', 'state n2', 'timers', 'flight', 'disk n2', 'history'];
     for (const view of views) {
       expect(await answerTo(target, 'goto 100', 'back 40', view)).toBe(await answerTo(target, 'goto 60', view));

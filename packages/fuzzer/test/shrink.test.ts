@@ -112,7 +112,7 @@ describe('the shrinker', () => {
     ]);
   });
 
-  it('sticks to the same property, even if others fail earlier without the faults', async () => {
+  it('sticks to the same property, even if others fail earlier without the faults', SLOW, async () => {
     const scenario = scenarioOf(
       { settings: { size: 2 }, faults: [crash(0, 10_000, 90_000), crash(1, 50_000, 60_000)] },
       { 'second-down': (view) => isDown(view, 1), 'long-run': (view) => view.nowMicros > 20_000 && view.isUp(0) },

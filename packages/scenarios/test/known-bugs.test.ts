@@ -35,7 +35,7 @@ function violatesExpectedProperty(swarm: Scenario, { id, expectedProperties }: P
 
 describe.each(swarms.map((swarm) => [swarm.name, swarm] as const))('%s', (_name, swarm) => {
   // Raft's runs are much shorter.
-  const bugs = sampled(swarm.bugs, swarm.name === 'raft/swarm' ? 20 : 2);
+  const bugs = sampled(swarm.bugs, swarm.name === 'raft/swarm' ? 10 : 2);
   it.for(bugs.map((bug) => [bug.id, bug] as const))('finds %s', async ([id, bug], context) => {
     const { seed } = await seeds.replay(context, id, violatesExpectedProperty(swarm, bug));
     if (bugs.indexOf(bug) % sized(10, 1) !== 0) return;

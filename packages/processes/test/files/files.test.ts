@@ -1,6 +1,7 @@
 /** `node:fs` on a node's simulated disk. */
 import { expect, it } from 'vitest';
 import { callFromEventLoop, runSeed, SECOND, type Fault, type WorldSpec } from '@barksim/sim-core';
+import { SLOW } from '../../../../testing/test-kit.ts';
 import { runPrograms, scenarioOf } from '../support/run-programs.ts';
 
 const CRASH = [{ kind: 'crash', nodes: [0], at: SECOND, until: 2 * SECOND }] as const;
@@ -83,7 +84,7 @@ it.each<[string, string, Fault[], number[]]>([
   expect(shownMillis).toEqual(expectedMillis);
 });
 
-it('keeps data that was synced before a rename, if the rename survives', async () => {
+it('keeps data that was synced before a rename, if the rename survives', SLOW, async () => {
   const main = `
     import fs from 'node:fs';
     console.log(fs.existsSync('state') && fs.readFileSync('state', 'utf8'));

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { SECOND, type Fault } from '@barksim/sim-core';
-import { sized } from '../../../../testing/test-kit.ts';
+import { sampled, sized } from '../../../../testing/test-kit.ts';
 import { createDatabase } from '../../src/sqlite/create-database.ts';
 import { runPrograms } from '../support/run-programs.ts';
 
@@ -40,19 +40,22 @@ it('syncs the directory with a new WAL, so that the journal of the switch to WAL
   expect(output['main']).toEqual(['0', '1']);
 });
 
-it.each(['delete', 'wal'])('keeps transactions atomic in journal mode %s when writes are reordered', async (mode) => {
-  const main = `${OPEN}
+it.each(sampled(['wal', 'delete'], 1))(
+  'keeps transactions atomic in journal mode %s when writes are reordered',
+  async (mode) => {
+    const main = `${OPEN}
     db.exec('pragma journal_mode = ${mode}; create table if not exists a (v); create table if not exists b (v)');
     console.log(read('pragma integrity_check'), read('select (select count(*) from a) - (select count(*) from b)'));
     setInterval(db.transaction(() => db.exec('insert into a values (zeroblob(3000)); insert into b values (1)')), 2);`;
-  for (let seed = 0; seed < sized(3, 100); seed += 1) {
-    const faults: Fault[] = [
-      { kind: 'crash', nodes: [0], survives: 'subset', at: 20_000 + 700 * seed, until: 100_000 },
-    ];
-    const { output } = await runPrograms({ main }, { faults, seed: String(seed), durationMicros: 110_000 });
-    expect(output['main']!.filter((line) => !line.startsWith('SQLite rolls back'))).toEqual(['ok 0', 'ok 0']);
-  }
-});
+    for (let seed = 0; seed < sized(3, 100); seed += 1) {
+      const faults: Fault[] = [
+        { kind: 'crash', nodes: [0], survives: 'subset', at: 20_000 + 700 * seed, until: 100_000 },
+      ];
+      const { output } = await runPrograms({ main }, { faults, seed: String(seed), durationMicros: 110_000 });
+      expect(output['main']!.filter((line) => !line.startsWith('SQLite rolls back'))).toEqual(['ok 0', 'ok 0']);
+    }
+  },
+);
 
 it.each<[Fault, string]>([
   [{ kind: 'disk-full', nodes: [0], capacityBytes: 100_000, at: SECOND, until: 3 * SECOND }, 'SQLITE_FULL'],

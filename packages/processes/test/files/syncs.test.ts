@@ -1,6 +1,7 @@
 /** Syncs in a Node.js process. `docs/reference/disk-contract.md` has the rules and their sources. */
 import { describe, expect, it } from 'vitest';
 import { SECOND, type Fault } from '@barksim/sim-core';
+import { SLOW } from '../../../../testing/test-kit.ts';
 import { filesOf } from '../../src/files/named-files.ts';
 import { runPrograms } from '../support/run-programs.ts';
 
@@ -181,7 +182,7 @@ it("creates empty files after a crash that kept another file's data but lost its
   expect(Object.values(output)).toEqual(nodes.map(() => ['0', '0']));
 });
 
-it('can keep the oldest of the directory changes that a sync has passed over', async () => {
+it('can keep the oldest of the directory changes that a sync has passed over', SLOW, async () => {
   const main = `
     import fs from 'node:fs';
     if (fs.existsSync('/tmp/synced')) console.log(fs.readdirSync('/tmp').join(' '));

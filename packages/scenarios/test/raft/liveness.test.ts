@@ -46,7 +46,7 @@ describe("Raft's liveness phase", () => {
     expect(verdicts).toEqual(['pass', 'pass', 'pass', 'pass', 'pass']);
   });
 
-  it('has no membership changes', () => {
+  it('has no membership changes', SLOW, () => {
     const swarm = findScenario('raft/swarm') as Scenario;
     const membership = (liveness: boolean): { tasks: number; spare: number }[] =>
       SEEDS.map((seed) => {
@@ -58,7 +58,7 @@ describe("Raft's liveness phase", () => {
     expect(membership(true).every(({ tasks, spare }) => tasks === 0 && spare === 0)).toBe(true);
   });
 
-  it('has clients that never give up', () => {
+  it('has clients that never give up', SLOW, () => {
     const swarm = findScenario('raft/swarm') as Scenario;
     const retryLimits = (liveness: boolean): number[] =>
       SEEDS.map(

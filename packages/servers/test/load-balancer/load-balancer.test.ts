@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { defineScenario } from '@barksim/authoring';
 import { nodeProcess } from '@barksim/services';
 import { callFromEventLoop, runSeed, SECOND, type Fault, type RunReport } from '@barksim/sim-core';
-import { sampled } from '../../../../testing/test-kit.ts';
+import { sampled, SLOW } from '../../../../testing/test-kit.ts';
 import { loadBalancer } from '../../src/index.ts';
 
 function run(fault: Fault, replace: Readonly<Record<string, string>> = {}): Promise<RunReport> {
@@ -22,7 +22,7 @@ function run(fault: Fault, replace: Readonly<Record<string, string>> = {}): Prom
 
 const DEPLOY: Fault = { kind: 'deploy', nodes: ['shop1', 'shop2'], changesAddress: true, at: SECOND };
 
-it('loses no requests during a deploy if the service stops gracefully', async () => {
+it('loses no requests during a deploy if the service stops gracefully', SLOW, async () => {
   const { violations, coverage } = await run(DEPLOY);
   expect(violations).toEqual([]);
   expect(coverage).toMatchObject({ 'effect/deploy': 2, upgraded: 2 });

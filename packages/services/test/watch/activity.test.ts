@@ -242,7 +242,7 @@ describe('a SQLite statement', () => {
     const db = new Database('shop.db');
     db.exec('create table user (name unique, password)'); // create`;
 
-  it('is recorded with its values, rows and line, with secrets masked', async () => {
+  it('is recorded with its values, rows and line, with secrets masked', SLOW, async () => {
     const app = `${OPEN}
       const insert = db.prepare('insert or abort into user (name, \`password\`) values (?, :word)');
       insert.run('a?', { word: 'hunter2-value' }); // insert

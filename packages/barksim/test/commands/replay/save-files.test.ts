@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { filesIn, workingDirectory, writeProject } from '../../../../../testing/test-kit.ts';
+import { filesIn, SLOW, workingDirectory, writeProject } from '../../../../../testing/test-kit.ts';
 import { barksim } from '../../support/run-barksim.ts';
 import { readProjectFile, saveFailure, writeTinyProject } from '../../support/tiny-project.ts';
 
@@ -32,7 +32,7 @@ const SCENARIO = `
   });
 `;
 
-it('saves the files that each restart found, before the program changed them', async () => {
+it('saves the files that each restart found, before the program changed them', SLOW, async () => {
   writeProject({ 'store.mjs': STORE, 'store.sim.mjs': SCENARIO });
   const { status, stdout } = await barksim(['replay', await saveFailure(['store']), '--save-files', 'crashed']);
   const folders = Array.from(stdout.matchAll(/crashed\/store-\d+/g), ([folder]) => `${folder}/app`);

@@ -25,7 +25,7 @@ it.each(Object.entries(DEMONSTRATIONS))(
   },
 );
 
-it('the `barksim learn` tables match the golden file', SLOW, async () => {
+it('the `barksim learn` tables match the golden file', async () => {
   const tables = Object.entries(DEMONSTRATIONS).flatMap(([name, demonstration]) => {
     const results = compare(demonstration, (scenario) => runSeed(scenario, '1'));
     const rows = Object.entries(demonstration.rows).map(

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { sized, SLOW } from '../../../testing/test-kit.ts';
+import { sized } from '../../../testing/test-kit.ts';
 import { consistencyTable, register, type Operation } from '../src/index.ts';
 import { SESSION_MODELS } from '../src/sessions/consistency-table.ts';
 import { hasModelByBruteForce } from './brute-force-sessions.ts';
@@ -35,7 +35,7 @@ const randomHistories = fc.array(fc.nat(0x7fffffff), { minLength: 2, maxLength: 
 });
 
 describe('session models', () => {
-  it(`match their definitions on ${RUNS} random histories, and the witnesses violate them`, SLOW, async () => {
+  it(`match their definitions on ${RUNS} random histories, and the witnesses violate them`, async () => {
     const counts = new Map<string, number>();
     await fc.assert(
       fc.property(randomHistories, (operations) => {

@@ -6,7 +6,6 @@ import path from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { SLOW } from '../../../testing/test-kit.ts';
 import { BarkfsClient } from '../src/index.ts';
 import { elementsIn, parseXml } from '../src/webdav/xml.ts';
 import { BARKFS, CHUNK_BYTES, runBarkfs, startCluster, until, type TestCluster } from './test-cluster.ts';
@@ -61,7 +60,7 @@ describe('commands', () => {
     });
   });
 
-  test('a snapshot preserves files that are later replaced, moved or removed', SLOW, async () => {
+  test('a snapshot preserves files that are later replaced, moved or removed', async () => {
     await barkfs('mkdir', '/notes');
     await cluster.client.put('/notes/a', 'old');
     await barkfs('snapshot', '/notes', '/backup');
