@@ -1,1 +1,1 @@
-export { default } from '../testing/vitest.shared.ts';
+export { inSharedProcesses as default } from '../testing/vitest.shared.ts';

@@ -12,8 +12,12 @@ const V8_FLAGS = [
   '--single-threaded-gc',
 ];
 
-const config: ViteUserConfig = defineConfig({
+/** A package's test files share processes, so code only loads once. They must leave no global state behind. */
+export const inSharedProcesses: ViteUserConfig = defineConfig({
   test: {
+    isolate: false,
+    restoreMocks: true,
+    unstubEnvs: true,
     include: ['test/**/*.test.{ts,mjs}'],
     exclude: [...defaultExclude, ...(IS_LONG_RUN ? [] : ['**/*.long.test.{ts,mjs}'])],
     setupFiles: fileURLToPath(new URL('vitest.setup.ts', import.meta.url)),
@@ -30,13 +34,6 @@ const config: ViteUserConfig = defineConfig({
     testTimeout: 600_000,
     hookTimeout: 600_000,
   },
-});
-
-export default config;
-
-/** For packages whose tests leave no global state behind. Their files share processes, so code only loads once. */
-export const inSharedProcesses: ViteUserConfig = mergeConfig(config, {
-  test: { isolate: false, restoreMocks: true, unstubEnvs: true },
 });
 
 const COMPILED_SOURCES = { find: /^((?:\.\.\/)+)src\/(.*)\.ts$/, replacement: '$1dist/$2.js' };

@@ -1,1 +1,1 @@
-export { inSharedProcesses as default } from '../../testing/vitest.shared.ts';
+export { withCompiledSources as default } from '../../testing/vitest.shared.ts';
