@@ -274,7 +274,7 @@ const step = fc.oneof({ weight: 8, arbitrary: diskStep }, fc.constantFrom('sync'
 /** Set `BARKSIM_DISK_RUNS=1000` for a longer run. */
 const RUNS = { seed: 1, numRuns: Number(process.env['BARKSIM_DISK_RUNS'] ?? sized(30, 300)) };
 
-test('real, simulated and scripted disks agree on random operations, syncs and restarts', SLOW, async () => {
+test('real, simulated and scripted disks agree on random operations, syncs and restarts', async () => {
   const property = fc.asyncProperty(fc.array(step, { maxLength: 120, size: 'max' }), async (drawn) => {
     const steps = [...drawn, 'restart' as const];
     const real = await onRealDisk(steps);

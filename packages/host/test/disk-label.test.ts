@@ -3,7 +3,6 @@ import { once } from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { SLOW } from '../../../testing/test-kit.ts';
 import { lockDirectory } from '../src/disk/directory-lock.ts';
 import { formatNode, type NodeOptions } from '../src/index.ts';
 import { localCluster, startTestNode, temporaryDirectory } from './fixtures.ts';
@@ -51,24 +50,20 @@ test('an empty disk belongs to the first node that starts with it', async () => 
   await expect(startTestNode({ ...shared, name: 'n2' })).rejects.toThrow('the node name "n1"');
 });
 
-test(
-  'a process on other ports cannot use a directory until its owner is killed, even with a long path',
-  SLOW,
-  async () => {
-    const shared = { name: 'n1', directory: path.join(temporaryDirectory(), 'long'.repeat(40)) };
-    const owner = fork(new URL('programs/store-process.mjs', import.meta.url), [
-      JSON.stringify({ ...shared, cluster: await localCluster(1) }),
-    ]);
-    onTestFinished(() => void owner.kill('SIGKILL'));
-    await once(owner, 'message');
-    const second = { ...shared, cluster: await localCluster(1), program: store };
-    await expect(startTestNode(second)).rejects.toThrow(/cannot lock .*: another process is using it/);
-    owner.kill('SIGKILL');
-    await once(owner, 'exit');
-    await (await startTestNode(second)).stop();
-    expect(fs.readdirSync(shared.directory).filter((name) => name.startsWith('lock'))).toEqual([]);
-  },
-);
+test('a process on other ports cannot use a directory until its owner is killed, even with a long path', async () => {
+  const shared = { name: 'n1', directory: path.join(temporaryDirectory(), 'long'.repeat(40)) };
+  const owner = fork(new URL('programs/store-process.mjs', import.meta.url), [
+    JSON.stringify({ ...shared, cluster: await localCluster(1) }),
+  ]);
+  onTestFinished(() => void owner.kill('SIGKILL'));
+  await once(owner, 'message');
+  const second = { ...shared, cluster: await localCluster(1), program: store };
+  await expect(startTestNode(second)).rejects.toThrow(/cannot lock .*: another process is using it/);
+  owner.kill('SIGKILL');
+  await once(owner, 'exit');
+  await (await startTestNode(second)).stop();
+  expect(fs.readdirSync(shared.directory).filter((name) => name.startsWith('lock'))).toEqual([]);
+});
 
 test('at most one of several simultaneous attempts to lock a directory succeeds', async () => {
   const directory = temporaryDirectory();

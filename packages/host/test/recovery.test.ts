@@ -2,7 +2,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
-import { SLOW } from '../../../testing/test-kit.ts';
 import { RealDisk } from '../src/disk/real-disk.ts';
 import { openMonotonicClock } from '../src/monotonic-clock.ts';
 import { contentsOf, runStep, type DiskStep } from './disk-steps.ts';
@@ -40,7 +39,7 @@ function fillUpDuringNextWrite(): void {
 test.each<[string, (bytes: Buffer, at: number) => Uint8Array]>([
   ['ends', (bytes, at) => bytes.subarray(0, at)],
   ['is wrong', (bytes, at) => bytes.with(at, bytes[at]! ^ 0x55)],
-])('if the unsynced journal %s at any byte, earlier writes survive and new ones work', SLOW, async (_, tear) => {
+])('if the unsynced journal %s at any byte, earlier writes survive and new ones work', async (_, tear) => {
   vi.spyOn(fs, 'fdatasyncSync').mockReturnValue();
   const directory = temporaryDirectory();
   let disk = openDisk(directory);

@@ -32,8 +32,10 @@ export function hashLoadedFiles(
   const pathsOf = (...kinds: RealInput[0][]): string[] =>
     inputs.flatMap(([kind, file]) => (kinds.includes(kind) ? file : []));
   const isFile = (file: string): boolean => ignoringErrors(() => fs.statSync(file).isFile()) === true;
-  const isSystemFile = (file: string): boolean =>
-    SYSTEM_DIRECTORY.test(file) && !file.startsWith(root + path.sep) && isFile(file);
+  const isSystemFile = (file: string): boolean => {
+    const real = isFile(file) ? fs.realpathSync(file) : '';
+    return SYSTEM_DIRECTORY.test(real) && !real.startsWith(root + path.sep);
+  };
   const others = [...listNamedPaths(named), ...pathsOf('stamp').filter(isFile)].filter((file) => !isSystemFile(file));
   const hashes: Record<string, string> = {};
   const add = (file: string, hash: (real: string) => string): void => {
@@ -61,7 +63,7 @@ export async function recordVariables<Result>(load: () => Promise<Result>): Prom
   // A later copy happens during a run, where hashing isn't allowed.
   let afterLoading: Record<string, string> | undefined;
   const trapName = (trap: 'get' | 'has' | 'getOwnPropertyDescriptor') => (_env: unknown, name: string | symbol) => {
-    if (afterLoading === undefined && typeof name === 'string' && isTrapForUser())
+    if (afterLoading === undefined && typeof name === 'string' && isTrapForUser(trap === 'getOwnPropertyDescriptor'))
       hashes[`$${name}`] ??= hashBriefly(env[name]);
     return Reflect[trap](env, name);
   };
@@ -71,7 +73,7 @@ export async function recordVariables<Result>(load: () => Promise<Result>): Prom
     getOwnPropertyDescriptor: trapName('getOwnPropertyDescriptor'),
     set: (_env, name, value) => Reflect.set(env, name, value),
     ownKeys() {
-      Object.assign(hashes, afterLoading ?? (isTrapForUser() && hashVariables(env)));
+      Object.assign(hashes, afterLoading ?? (isTrapForUser(true) && hashVariables(env)));
       return Reflect.ownKeys(env);
     },
   });
@@ -85,23 +87,26 @@ export async function recordVariables<Result>(load: () => Promise<Result>): Prom
   }
 }
 
-/** `$*` stands for the list of names, which shows a new variable. */
+/** Also hashes the list of names, which shows a new variable. The keys appear in messages. */
 function hashVariables(env: NodeJS.ProcessEnv): Record<string, string> {
-  const entries = [...Object.entries(env), ['*', Object.keys(env).sort()] as const];
-  return Object.fromEntries(entries.map(([name, value]) => [`$${name}`, hashBriefly(value)]));
+  const values = Object.fromEntries(Object.entries(env).map(([name, value]) => [`$${name}`, hashBriefly(value)]));
+  return { ...values, 'the environment': hashBriefly(Object.keys(env).sort()) };
 }
 
-/** Such a short hash shows a change, but doesn't give away a password. */
+/** Such a short hash shows a change, but doesn't give away a password, unless that is as short as a PIN. */
 function hashBriefly(value: unknown): string {
   return digestOf(value).slice(0, 4);
 }
 
-/** Whether a user's module is on the stack, and neither barksim nor Node.js has caused the current trap by itself. */
-function isTrapForUser(): boolean {
+/**
+ * Whether the current trap counts, which it never does if barksim or Node.js has caused it. Many libraries list the
+ * variables when they load, only to pick out their own. So a listing only counts if a user's module is on the stack.
+ */
+function isTrapForUser(isListing: boolean): boolean {
   const scripts = getCallSites(MAX_FRAMES)
     .slice(2)
     .flatMap(({ scriptName }) => (scriptName.startsWith('file:') ? fileURLToPath(scriptName) : scriptName || []));
   const [caller = ''] = scripts;
   if (caller.startsWith('node:') || isBarksimBuild(caller)) return false;
-  return listUserModules().some((file) => scripts.includes(file));
+  return !isListing || listUserModules().some((file) => scripts.includes(file));
 }

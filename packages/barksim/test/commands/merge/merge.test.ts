@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { filesIn, SLOW, temporaryFolder, workingDirectory, writeProject } from '../../../../../testing/test-kit.ts';
-import { barksim, parsed } from '../../support/run-barksim.ts';
+import { barksim, parsed, spawnBarksim } from '../../support/run-barksim.ts';
 import { FAILING, readProjectFile, writeTinyProject } from '../../support/tiny-project.ts';
 
 beforeEach(writeTinyProject);
@@ -71,10 +71,15 @@ it('a shard resumes with the same command, but not after its code or options cha
   expect((await barksim(command)).stderr).toMatch(/^barksim: the shard in a starts over/);
 });
 
-it.for(['build/rare.mjs', 'ignored.mjs', 'LIMIT', 'COPIED'])(
+it.for([
+  ['build/rare.mjs', 'build'],
+  ['ignored.mjs', 'ignored.mjs'],
+  ['LIMIT', '$LIMIT'],
+  ['COPIED', 'the environment'],
+] as const)(
   'a shard starts over after a change to %s, which Git and the first seed miss',
   SLOW,
-  async (changed) => {
+  async ([changed, difference]) => {
     const scenario = `
       import { defineScenario, nodeProcess } from 'barksim';
       import './ignored.mjs';
@@ -99,9 +104,23 @@ it.for(['build/rare.mjs', 'ignored.mjs', 'LIMIT', 'COPIED'])(
     else writeProject({ [changed]: `${readProjectFile(changed)}// edited` });
     expect((await barksim(command)).stderr).toContain('starts over');
     expect((await barksim(command)).stderr).toContain('resuming');
-    expect((await barksim(['merge', 'a'])).stdout).toContain('the same shard with another version of');
+    const { stdout } = await barksim(['merge', 'a']);
+    expect(stdout.replaceAll(/\s+/g, ' ')).toContain(`the same shard with another version of ${difference};`);
   },
 );
+
+it('a shard starts over after a change to a variable that a library reads when it loads', SLOW, async () => {
+  writeProject({
+    'more.sim.mjs': "import 'library';",
+    'node_modules/library/index.js': 'exports.names = Object.keys(process.env); exports.mode = process.env.MODE;',
+  });
+  // A process only loads a library once.
+  const runWith = async (env: Record<string, string>): Promise<string> =>
+    (await spawnBarksim(['fuzz', 'ticks', '--seeds', '2', '--shard', '1/1', '--out', 'a'], { env })).stderr;
+  await runWith({});
+  expect(await runWith({ UNUSED: '1' })).toContain('resuming');
+  expect(await runWith({ MODE: 'strict' })).toContain('starts over');
+});
 
 it('warns if shards ran different build output', SLOW, async () => {
   writeProject({ '.gitignore': 'built.mjs', 'more.sim.mjs': "import './built.mjs';", 'built.mjs': '' });
