@@ -89,7 +89,7 @@ export function filesAmong(modules: readonly string[]): string[] {
 }
 
 /** Returns the nearest directory with a `package.json`, or undefined if there is none. */
-function findPackage(file: string): string | undefined {
+export function findPackage(file: string): string | undefined {
   for (let directory = path.dirname(file); directory !== path.dirname(directory); directory = path.dirname(directory))
     if (fs.existsSync(path.join(directory, 'package.json'))) return directory;
   return undefined;

@@ -15,7 +15,7 @@ import { isInside, toHostPath, toSimulatedPath } from '../paths/paths.ts';
 import { findProjectRoot } from '../paths/project-boundary.ts';
 import { noteInput } from '../paths/real-inputs.ts';
 import { INSTALLED, Visibility } from '../paths/visibility.ts';
-import { findNamedPackage, isBarksimBuild } from '../program-files.ts';
+import { findNamedPackage, findPackage, isBarksimBuild } from '../program-files.ts';
 import { outsideOfGuests } from './current-guest.ts';
 
 /** A simulated process's initial working directory. */
@@ -148,10 +148,12 @@ export class Project {
   showPackageOf(file: string): void {
     if (!isInside(file, WORKSPACE) || INSTALLED.test(file) || this.#isLinked(file)) return;
     const host = toProjectPath(this.toHost(file));
-    const directory = outsideOfGuests(() => findNamedPackage(host));
-    if (directory === undefined || isBarksimBuild(host) || isInside(this.#directory, toSimulatedPath(directory)))
-      return;
-    this.#linked.add(this.toInside(directory));
+    // A linked package doesn't need a name.
+    const candidates = outsideOfGuests(() => [findNamedPackage(host), findPackage(host)]);
+    const directory = candidates.find(
+      (each) => each !== undefined && !isInside(this.#directory, toSimulatedPath(each)),
+    );
+    if (directory !== undefined && !isBarksimBuild(host)) this.#linked.add(this.toInside(directory));
   }
 
   /** Returns the real path that a file's imports start from. Processes can't see links, so they can't resolve them. */

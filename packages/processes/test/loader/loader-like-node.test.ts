@@ -466,7 +466,7 @@ it('lets a linked package find its own files and dependencies, as in a pnpm work
     const fs = require('node:fs');
     const path = require('node:path');
     const from = (file) => require('node:module').createRequire(file);
-    console.log(require('lib'));
+    console.log(require('lib'), require('nameless'));
     console.log(require(require.resolve('inner', { paths: [path.dirname(require.resolve('lib'))] })));
     console.log(from(fs.realpathSync(__dirname + '/node_modules/outer') + '/index.js')('beside'));`;
   const program = writeProject({
@@ -475,13 +475,15 @@ it('lets a linked package find its own files and dependencies, as in a pnpm work
     'lib/package.json': '{ "name": "lib", "main": "cjs/index.js" }',
     'lib/cjs/package.json': '{ "type": "commonjs" }',
     'lib/cjs/index.js': `module.exports = require('node:fs').readFileSync(__dirname + '/../package.json', 'utf8');`,
+    'nameless/package.json': '{ "version": "1.2.3" }',
+    'nameless/index.js': `module.exports = require('node:fs').readFileSync(__dirname + '/package.json', 'utf8');`,
     'lib/node_modules/inner/index.js': 'module.exports = "inner";',
     'node_modules/.pnpm/outer/node_modules/outer/index.js': '',
     'node_modules/.pnpm/outer/node_modules/beside/index.js': 'module.exports = "beside";',
   });
   const modules = path.join(program, '../node_modules');
   fs.mkdirSync(modules);
-  for (const target of ['lib', 'node_modules/.pnpm/outer/node_modules/outer'])
+  for (const target of ['lib', 'nameless', 'node_modules/.pnpm/outer/node_modules/outer'])
     fs.symlinkSync(path.join(modules, '../..', target), path.join(modules, path.basename(target)), 'junction');
   const expected = execFileSync(process.execPath, [program], { encoding: 'utf8' }).trim().split('\n');
   expect(await simulate(program)).toEqual(expected);
