@@ -44,3 +44,6 @@ jobs:
       - run: npm run demo
       - run: npm test
         if: ${{ !cancelled() }}
+      # A real BarkFS cluster is too slow for `npm test`, but it depends on the system more than most tests.
+      - run: npm run test:long -- gateway.long
+        if: ${{ !cancelled() }}

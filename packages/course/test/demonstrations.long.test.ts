@@ -1,14 +1,13 @@
 /** Checks that each demonstration makes its point regardless of the seed. */
 import { runSeed } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
-import { sized, SLOW } from '../../../testing/test-kit.ts';
+import { sized } from '../../../testing/test-kit.ts';
 import { compare, DEMONSTRATIONS } from '../src/demonstrations/index.ts';
 
 const SEEDS = Array.from({ length: sized(2, 5) }, (_, seed) => String(seed));
 
 it.each(Object.entries(DEMONSTRATIONS))(
   '%s: the variants give different results for every seed',
-  SLOW,
   (_name, demonstration) => {
     for (const seed of SEEDS) {
       const results = compare(demonstration, (scenario) => runSeed(scenario, seed));

@@ -36,7 +36,7 @@ function copyProject(program: string): string {
   return project;
 }
 
-it.each(sampled(programs, 8))('%s prints the same output as Node.js', async (program) => {
+it.each(sampled(programs, 12))('%s prints the same output as Node.js', async (program) => {
   const cwd = copyProject(program);
   const file = path.join(cwd, program);
   const nodeOptions = /^\/\/ node (.*)$/m.exec(fs.readFileSync(file, 'utf8'))?.[1]!.split(' ') ?? [];

@@ -1,6 +1,6 @@
 /** The mail server, with nodemailer as its client. */
 import { expect, it } from 'vitest';
-import { sampled, SLOW } from '../../../../testing/test-kit.ts';
+import { sampled } from '../../../../testing/test-kit.ts';
 import { smtpServer } from '../../src/index.ts';
 import { printedBy } from '../run-client.ts';
 
@@ -17,7 +17,6 @@ const CLIENTS = [
 
 it.each(sampled(CLIENTS, 1))(
   'lists the decoded emails from a client with %s, oldest first',
-  SLOW,
   async (_name, options, ofClient) => {
     const program = `
     import nodemailer from 'nodemailer';
