@@ -7,11 +7,15 @@ import { ContractError, listCallers } from '@barksim/sim-core';
 import { withoutGuards } from '@barksim/sim-core/internal';
 import { ignoringErrors } from './cache-directory.ts';
 
-const OWN_PACKAGES = withoutGuards(() => path.dirname(packageDirectoryOf(fileURLToPath(import.meta.url))));
+const OWN_PACKAGE = withoutGuards(() => packageDirectoryOf(fileURLToPath(import.meta.url)));
+const PACKAGES = path.dirname(OWN_PACKAGE);
+/** In barksim's own workspace, the packages next to this one are barksim's too. */
+const IS_IN_WORKSPACE = path.basename(PACKAGES) !== 'node_modules';
 
 /** Whether a file is barksim's compiled code, which is treated as a dependency even outside `node_modules`. */
 export function isBarksimBuild(file: string): boolean {
-  return /^[\w-]+[/\\](?:dist|bundle)(?:[/\\]|$)/.test(path.relative(OWN_PACKAGES, file));
+  const [, name] = /^([\w-]+)[/\\](?:dist|bundle)(?:[/\\]|$)/.exec(path.relative(PACKAGES, file)) ?? [];
+  return name !== undefined && (IS_IN_WORKSPACE || name === path.basename(OWN_PACKAGE));
 }
 
 /** Returns the directory of the package that called `callee`. Relative paths in its arguments resolve against it. */

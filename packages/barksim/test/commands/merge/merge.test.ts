@@ -111,12 +111,17 @@ it.for([
 
 it('a shard starts over after a change to a variable that a library reads when it loads', SLOW, async () => {
   writeProject({
-    'more.sim.mjs': "import 'library';",
-    'node_modules/library/index.js': 'exports.names = Object.keys(process.env); exports.mode = process.env.MODE;',
+    'more.sim.mjs': "import 'library/dist/index.js';",
+    'node_modules/library/dist/index.js': 'exports.names = Object.keys(process.env); exports.mode = process.env.MODE;',
   });
+  // Install barksim next to the library, which it mustn't mistake for one of its own packages.
+  const installed = path.join(workingDirectory(), 'node_modules/barksim');
+  for (const name of ['bundle', 'package.json']) fs.cpSync(name, path.join(installed, name), { recursive: true });
+  fs.symlinkSync(path.resolve('node_modules'), path.join(installed, 'node_modules'), 'junction');
+  const main = path.join(installed, 'bundle/main.js');
   // A process only loads a library once.
   const runWith = async (env: Record<string, string>): Promise<string> =>
-    (await spawnBarksim(['fuzz', 'ticks', '--seeds', '2', '--shard', '1/1', '--out', 'a'], { env })).stderr;
+    (await spawnBarksim(['fuzz', 'ticks', '--seeds', '2', '--shard', '1/1', '--out', 'a'], { env, main })).stderr;
   await runWith({});
   expect(await runWith({ UNUSED: '1' })).toContain('resuming');
   expect(await runWith({ MODE: 'strict' })).toContain('starts over');
