@@ -15,7 +15,7 @@
  * - Memory limits and garbage collection callbacks, because the real heap isn't deterministic.
  */
 import type { EventEmitter } from 'node:events';
-import { inspect, stripVTControlCharacters } from 'node:util';
+import { inspect, stripVTControlCharacters, types } from 'node:util';
 import {
   checkArguments,
   copyDataAndBytes,
@@ -298,7 +298,14 @@ export class Guest {
     this.#endWithError(1, error, origin === 'unhandledRejection' ? 'unhandled rejection:' : 'uncaught');
   }
 
-  #endWithError(code: number, error: unknown, origin: string): void {
+  /** Ends the process without asking its listeners, as Node.js does after an error in an async hook. */
+  failFatally(error: unknown): void {
+    if (!this.isDead && !(error instanceof ProcessEnded)) this.#endWithError(1, error, 'uncaught');
+  }
+
+  #endWithError(code: number, thrown: unknown, origin: string): void {
+    // Reading a proxy could throw again.
+    const error = types.isProxy(thrown) ? inspect(thrown) : thrown;
     const toHost = (file: string): string => this.project.toHost(file);
     const parts = error instanceof Error ? { name: error.name, ...partsOfError(error, toHost) } : undefined;
     const placed = parts === undefined ? error : withPlace(error as Error, parts);
@@ -314,8 +321,11 @@ export class Guest {
     this.end(code);
   }
 
-  /** Runs the `exit` listeners and ends the process. If a listener calls this, the remaining ones are skipped. */
-  end(code: number | undefined): void {
+  /**
+   * Runs the `exit` listeners and ends the process. If a listener calls this, the remaining ones are skipped. As in
+   * Node.js, a listener's error cancels an exit by the program, and is thrown to the caller.
+   */
+  end(code: number | undefined, by: 'program' | 'runtime' = 'runtime'): void {
     if (this.isDead) return;
     if (code !== undefined) this.process.exitCode = code;
     const hasListeners = !this.#isExiting && this.process.listenerCount('exit') > 0;
@@ -323,7 +333,7 @@ export class Guest {
     // A listener might wait for another thread, which can't run while this one is inside a promise reaction.
     this.#isExitPostponed = hasListeners && this.#hasOtherThreads();
     if (this.#isExitPostponed) this.exitCode = this.process.exitCode ?? 0;
-    else this.#exit(hasListeners);
+    else this.#exit(hasListeners, by);
   }
 
   #hasOtherThreads(): boolean {
@@ -333,14 +343,15 @@ export class Guest {
   #resumeExit(): void {
     this.#isExitPostponed = false;
     this.exitCode = undefined;
-    this.#exit(true);
+    this.#exit(true, 'runtime');
     this.#drain();
   }
 
-  #exit(hasListeners: boolean): void {
+  #exit(hasListeners: boolean, by: 'program' | 'runtime'): void {
     try {
       if (hasListeners) this.process.emit('exit', this.process.exitCode ?? 0);
     } catch (error) {
+      if (by === 'program') throw error;
       this.fail(error, 'uncaughtException');
     }
     if (!this.isDead) this.stalls.release();

@@ -11,7 +11,13 @@ export function createAsyncHooks(guest: Guest): typeof asyncHooks {
     typeof callback !== 'function'
       ? callback
       : function call(this: unknown, ...args: unknown[]): void {
-          if (findCurrentGuest() === guest) callback.apply(this, args);
+          if (findCurrentGuest() !== guest || guest.isDead) return;
+          try {
+            callback.apply(this, args);
+          } catch (error) {
+            // Otherwise, Node.js would end the real process.
+            guest.failFatally(error);
+          }
         };
   return copyModule(asyncHooks, {
     createHook(callbacks: asyncHooks.HookCallbacks) {

@@ -23,7 +23,7 @@ export function createEnding(guest: Guest): object {
     exit(code?: unknown): never {
       const exitCode = checkExitCode(code);
       if (!guest.isDead) guest.listener.onExitCall?.();
-      guest.end(exitCode);
+      guest.end(exitCode, 'program');
       throw new ProcessEnded();
     },
     reallyExit(code?: unknown): never {
