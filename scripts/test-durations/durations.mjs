@@ -13,7 +13,7 @@ import { WORKSPACE_ROOT } from '../bootstrap/workspace.mjs';
 /** @typedef {Record<string, number>} Durations Maps each test file's path to its duration in reference units. */
 
 /** The limit on each tier's total duration. Try to make tests cheaper before you raise one. */
-export const BUDGETS = { quick: 7_500, long: 71_000 };
+export const BUDGETS = { quick: 5_500, long: 71_000 };
 
 /** @type {Tier} */
 export const CURRENT_TIER = process.env['BARKSIM_LONG_TESTS'] === '1' ? 'long' : 'quick';
