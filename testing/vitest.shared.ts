@@ -4,8 +4,11 @@ import { defaultExclude, defineConfig, mergeConfig, type ViteUserConfig } from '
 
 const IS_LONG_RUN = process.env['BARKSIM_LONG_TESTS'] === '1';
 
-/** Most code under test doesn't stay hot, and every core has a worker, so V8's background threads only compete. */
-const V8_FLAGS = [
+/**
+ * In quick tests, little code stays hot. Every core has a worker, so V8's background threads only compete with them.
+ * Long tests do better with V8's defaults.
+ */
+const QUICK_V8_FLAGS = [
   '--invocation-count-for-maglev=2000',
   '--invocation-count-for-turbofan=30000',
   '--min-semi-space-size=32',
@@ -26,7 +29,7 @@ export const inSharedProcesses: ViteUserConfig = defineConfig({
     execArgv: [
       // Saves Node's own function for `withSourceMaps` before vitest replaces it.
       '--import=data:text/javascript,Error[Symbol.for("barksim.prepareStackTrace")]=Error.prepareStackTrace',
-      ...V8_FLAGS,
+      ...(IS_LONG_RUN ? [] : QUICK_V8_FLAGS),
     ],
     // By default, vitest leaves one core idle.
     maxWorkers: '100%',
