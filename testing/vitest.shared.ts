@@ -6,7 +6,7 @@ const IS_LONG_RUN = process.env['BARKSIM_LONG_TESTS'] === '1';
 
 /**
  * In quick tests, little code stays hot. Every core has a worker, so V8's background threads only compete with them.
- * Long tests do better with V8's defaults.
+ * A sample of the long tests was 10% slower with these flags.
  */
 const QUICK_V8_FLAGS = [
   '--invocation-count-for-maglev=2000',
