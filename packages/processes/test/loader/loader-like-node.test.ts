@@ -489,11 +489,11 @@ it('lets a linked package find its own files and dependencies, as in a pnpm work
   expect(await simulate(program)).toEqual(expected);
 });
 
-it("can't reach the repository's .git through a module or a link", async () => {
+it.for(['.git', 'barksim-failures'])("can't reach the repository's %s through a module or a link", async (folder) => {
   const main = `
-    for (const read of [() => require('../.git/a.json'), () => require('node:fs').readFileSync('link/a.json')])
+    for (const read of [() => require('../${folder}/a.json'), () => require('node:fs').readFileSync('link/a.json')])
       try { console.log(read()); } catch ({ code }) { console.log(code); }`;
-  const program = writeProject({ 'api/main.cjs': main, 'api/package.json': '{}', '.git/a.json': '1' });
-  fs.symlinkSync(path.join(program, '../../.git'), path.join(program, '../link'), 'junction');
+  const program = writeProject({ 'api/main.cjs': main, 'api/package.json': '{}', [`${folder}/a.json`]: '1' });
+  fs.symlinkSync(path.join(program, '../..', folder), path.join(program, '../link'), 'junction');
   expect(await simulate(program)).toEqual(['MODULE_NOT_FOUND', 'ENOENT']);
 });
