@@ -63,6 +63,8 @@ spec:
     spec:
       restartPolicy: Never
       automountServiceAccountToken: false
+      # A shard may start over if its environment variables change, as they would with every new Service.
+      enableServiceLinks: false
       # Otherwise barksim would be process 1, which ignores signals until it has installed a handler.
       shareProcessNamespace: true
       securityContext:

@@ -51,7 +51,8 @@ async function runShard({ number, count, ...rest }: Part): Promise<string> {
   const out = path.join(directory, into);
   const shard = { number, count };
   const campaign = identifyCampaign(scenario, seeds, options);
-  const identity = { shard, campaign, commit: null, code: code.repeat(16), settings: {}, loaded: {} };
+  const variables = { present: [], used: {}, named: [] };
+  const identity = { shard, campaign, commit: null, code: code.repeat(16), settings: {}, loaded: {}, variables };
   const earlier = findFurthestAttempt(out, identity, warn);
   const files = new Map(earlier?.files);
   const file = newShardFile(out, identity);

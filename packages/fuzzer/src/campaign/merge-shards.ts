@@ -18,7 +18,14 @@ import {
   type CampaignResult,
 } from './campaign-result.ts';
 import { readOutDirectories } from './out-directories.ts';
-import { byProgress, isFinished, listChangedFiles, type CampaignIdentity, type ShardResult } from './shard-file.ts';
+import {
+  byProgress,
+  isFinished,
+  listChanges,
+  type CampaignIdentity,
+  type Change,
+  type ShardResult,
+} from './shard-file.ts';
 
 /** The shards that split one range of seeds, with the same code and options. */
 export interface MergedCampaign {
@@ -189,8 +196,8 @@ function mergeCampaign(all: readonly Attempt[], isOneOfMany: boolean, missing: s
   const shards = Array.from(byNumber.values(), (group) => chooseAttempt(group, missing)).sort(
     (left, right) => left.shard.number - right.shard.number,
   );
-  const outsideChange = findChangedFile(shards, 'outside');
-  if (outsideChange !== undefined) missing.push(outsideChange);
+  const change = describeChange(shards, ({ mayBeIncidental }) => !mayBeIncidental);
+  if (change !== undefined) missing.push(change);
   const { count } = first.shard;
   const where = isOneOfMany ? ` (seeds ${identity.seeds}, code ${version.slice(0, 10)})` : '';
   const absent = Array.from({ length: count }, (_, index) => index + 1).filter((number) => !byNumber.has(number));
@@ -216,7 +223,7 @@ function mergeCampaign(all: readonly Attempt[], isOneOfMany: boolean, missing: s
     settings,
     workers,
     result,
-    warning: findChangedFile(shards, 'inside'),
+    warning: describeChange(shards, ({ mayBeIncidental }) => mayBeIncidental),
   };
 }
 
@@ -238,24 +245,21 @@ function chooseAttempt(attempts: readonly Attempt[], missing: string[]): Attempt
   const sorted = attempts.toSorted(byProgress);
   const finished = sorted.findLast(isFinished);
   const chosen = sorted.findLast((each) => !isFinished(each) && !replaces(finished, each)) ?? finished!;
-  const other = sorted.find((each) => each.code !== chosen.code || listChangedFiles(each, chosen).length > 0);
+  const other = sorted.find((each) => each.code !== chosen.code || listChanges(each, chosen).length > 0);
   if (other !== undefined) {
-    const [name] = listChangedFiles(other, chosen);
-    const difference = name === undefined ? 'different code' : `another version of ${name}`;
+    const [change] = listChanges(other, chosen);
+    const difference = change === undefined ? 'different code' : `another version of ${change.name}`;
     missing.push(`${chosen.file} and ${other.file} are the same shard with ${difference}; delete one`);
   }
   return chosen;
 }
 
-/**
- * Describes the first file that differs between two shards. A commit says nothing about code outside its repository, so
- * that's a problem. Build output and variables only get a warning, because they often differ between machines.
- */
-function findChangedFile(shards: readonly Attempt[], where: 'inside' | 'outside'): string | undefined {
+/** Describes the first difference between any two shards that `isWanted` accepts. */
+function describeChange(shards: readonly Attempt[], isWanted: (change: Change) => boolean): string | undefined {
   const remedy = 'If one of them is outdated, delete it and run its shard again';
   for (const [at, one] of shards.entries()) {
     for (const other of shards.slice(at + 1)) {
-      const name = listChangedFiles(one, other).find((each) => each.startsWith('../') === (where === 'outside'));
+      const name = listChanges(one, other).find(isWanted)?.name;
       if (name !== undefined) return `${one.file} and ${other.file} used different versions of ${name}. ${remedy}`;
     }
   }

@@ -64,10 +64,21 @@ export interface ShardIdentity {
   /** A hash of each other argument that affects the result, by its name in messages, such as `--env`. */
   readonly settings: Readonly<Record<string, string>>;
   /**
-   * A hash of each file that the shard is known to use, by its path from the repository's root, and of each variable,
-   * as `$NAME`. A shard file may be untrusted, so never open these paths.
+   * A hash of each file that the shard is known to use, by its path from the repository's root. A shard file may be
+   * untrusted, so never open these paths.
    */
   readonly loaded: Readonly<Record<string, string>>;
+  readonly variables: ShardVariables;
+}
+
+/** A shard's environment variables. */
+export interface ShardVariables {
+  /** The names of all that were set. */
+  readonly present: readonly string[];
+  /** A hash of each one that the scenario files may depend on, by its name. */
+  readonly used: Readonly<Record<string, string>>;
+  /** Those that the user's own modules have read by name, rather than through a library or as part of a copy. */
+  readonly named: readonly string[];
 }
 
 export interface ShardResult extends ShardIdentity, Checkpoint {
@@ -135,6 +146,7 @@ const shardFile = fields({
   code: fingerprint,
   settings: recordOf(text),
   loaded: recordOf(text),
+  variables: fields({ present: listOf(text), used: recordOf(text), named: listOf(text) }),
   startedAt: matching(/^\d{4}-\d\d-\d\dT[\d:.]+Z$/, 'a time such as 2027-01-08T03:00:00.000Z'),
   workers: count,
   timeBudgetMillis: count,
@@ -229,8 +241,37 @@ export function writeShardFile(file: string, { result, files, ...rest }: ShardRe
   writeWithDirectory(file, formatVersionedFile(FORMAT, { ...rest, result: stored }), { flush: true });
 }
 
-/** Only compares the files that both have loaded, because a first seed that times out has loaded fewer. */
-export function listChangedFiles({ loaded: one }: ShardIdentity, { loaded: other }: ShardIdentity): string[] {
+/** A file or a variable that differs between two attempts. */
+export interface Change {
+  /** A path, or `$NAME`. */
+  readonly name: string;
+  /** Whether it can differ merely because the machines do, like build output or a variable that a library reads. */
+  readonly mayBeIncidental: boolean;
+}
+
+export function listChanges(one: ShardIdentity, other: ShardIdentity): Change[] {
+  // A commit says nothing about the code outside its repository.
+  const files = listChangedHashes(one.loaded, other.loaded).map((name) => ({
+    name,
+    mayBeIncidental: !name.startsWith('../'),
+  }));
+  const named = [...one.variables.named, ...other.variables.named];
+  const variables = listChangedVariables(one.variables, other.variables).map((name) => ({
+    name: `$${name}`,
+    mayBeIncidental: !named.includes(name),
+  }));
+  return [...files, ...variables];
+}
+
+/** Code that finds its variables in a listing doesn't use those that aren't set, so their presence counts too. */
+function listChangedVariables(one: ShardVariables, other: ShardVariables): string[] {
+  const used = new Set(Object.keys({ ...one.used, ...other.used }));
+  const onlyInOne = new Set(one.present).symmetricDifference(new Set(other.present));
+  return [...used.intersection(onlyInOne).union(new Set(listChangedHashes(one.used, other.used)))];
+}
+
+/** Only compares what both have used, because an attempt uses less if a build is cached or its first seed times out. */
+function listChangedHashes(one: ShardIdentity['loaded'], other: ShardIdentity['loaded']): string[] {
   return Object.keys(one).filter((name) => Object.hasOwn(other, name) && one[name] !== other[name]);
 }
 
@@ -243,7 +284,7 @@ export function findFurthestAttempt(
   const own = listShardFiles(directory).filter((name) => name.startsWith(prefixOf(identity)));
   const files = own.map((name) => path.join(directory, name));
   const readable = [...readEach(files, readShardFile, onUnreadable).values()];
-  const attempts = readable.filter((attempt) => listChangedFiles(attempt, identity).length === 0);
+  const attempts = readable.filter((attempt) => listChanges(attempt, identity).length === 0);
   if (attempts.some(({ campaign }) => haveDifferentRuns(campaign, identity.campaign)))
     throw new InputFileError(
       `cannot resume the shard in ${directory}, because its first seed now gives a different run. ` +

@@ -24,6 +24,7 @@ import {
   type CampaignResult,
   type SeedOptions,
   type SeedSequence,
+  type ShardVariables,
   type ViolatingSeed,
 } from '@barksim/fuzzer';
 import { CampaignReports, REPORT_OPTIONS } from '../../cli/campaign-reports/campaign-reports.ts';
@@ -43,7 +44,8 @@ import { printError, printHarnessError, printProblem } from '../../output/termin
 import { entryFilesOf } from '../../project/catalog.ts';
 import { hashCode } from '../../project/code-hash.ts';
 import { currentCommit } from '../../project/commit.ts';
-import { hashLoadedFiles, recordVariables } from '../../project/loaded-files.ts';
+import { hashLoadedFiles } from '../../project/loaded-files.ts';
+import { recordVariables } from '../../project/used-variables.ts';
 import { runCampaignWithoutStories } from '../../runs/runs.ts';
 import { EarlyReport } from './early-report.ts';
 import { explainFailure, type ExplainOptions } from './explain-failure.ts';
@@ -117,7 +119,7 @@ export const fuzzCommand = defineCommand({
   ],
   async execute(context, args) {
     const open = () => openScenario(context, args.scenario, args);
-    const [opened, variables] = args.shard === undefined ? [await open(), {}] : await recordVariables(open);
+    const [opened, variables] = args.shard === undefined ? [await open()] : await recordVariables(open);
     const wanted = readPlan(opened, args, context);
     return untilInterrupted(async (signal, leaveSummary) => {
       const plan: FuzzPlan = { ...wanted, variables, signal, leaveSummary };
@@ -132,8 +134,8 @@ export const fuzzCommand = defineCommand({
 
 interface FuzzPlan extends OpenScenario {
   readonly args: FuzzArguments;
-  /** For a shard, a hash of each environment variable that the scenario files have read. */
-  readonly variables: Readonly<Record<string, string>>;
+  /** Only recorded for a shard. */
+  readonly variables: ShardVariables | undefined;
   /** The whole campaign's seeds, across all shards. */
   readonly seeds: SeedSequence;
   /** Whether other shards run some of the seeds. `--shard 1/1` only makes a campaign resumable. */
@@ -405,8 +407,8 @@ async function writePages(
 
 /** Opens a shard's saved progress. Returns undefined if the campaign isn't sharded. */
 async function openShard({ project }: CommandContext, plan: FuzzPlan): Promise<ShardStore | undefined> {
-  const { terminal, scenario, seeds, options, args } = plan;
-  if (args.shard === undefined) return undefined;
+  const { terminal, scenario, seeds, options, args, variables } = plan;
+  if (args.shard === undefined || variables === undefined) return undefined;
   const identify = () => callFromEventLoop(() => recordInputs(() => identifyCampaign(scenario, seeds, options)));
   const [campaign, inputs] = await withRunProgress(terminal, 'running the first seed', identify);
   const { directory } = await findLayout(project.directory);
@@ -417,7 +419,8 @@ async function openShard({ project }: CommandContext, plan: FuzzPlan): Promise<S
     commit: currentCommit() ?? null,
     code: hashCode(directory, named),
     settings: hashSettings(plan),
-    loaded: { ...hashLoadedFiles(directory, named, inputs), ...plan.variables },
+    loaded: hashLoadedFiles(directory, named, inputs),
+    variables,
   });
   const seedsRun = store.earlier?.result.seedsRun;
   if (seedsRun !== undefined)

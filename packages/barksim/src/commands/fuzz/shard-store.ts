@@ -40,7 +40,9 @@ export class ShardStore implements CheckpointStore {
     this.startsOver = this.earlier === undefined && hasAttempt(destination.out, identity);
     this.files = new Map(this.earlier?.files);
     this.#destination = destination;
-    this.#identity = { ...identity, loaded: { ...this.earlier?.loaded, ...identity.loaded } };
+    const loaded = { ...this.earlier?.loaded, ...identity.loaded };
+    const used = { ...this.earlier?.variables.used, ...identity.variables.used };
+    this.#identity = { ...identity, loaded, variables: { ...identity.variables, used } };
     this.#file = newShardFile(destination.out, identity);
     this.#startedAt = this.earlier?.startedAt ?? new Date().toISOString();
   }

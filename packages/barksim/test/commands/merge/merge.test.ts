@@ -75,14 +75,17 @@ it.for([
   ['build/rare.mjs', 'build'],
   ['ignored.mjs', 'ignored.mjs'],
   ['LIMIT', '$LIMIT'],
-  ['COPIED', 'the environment'],
+  ['COPIED', '$COPIED'],
+  ['INHERITED', '$INHERITED'],
 ] as const)(
   'a shard starts over after a change to %s, which Git and the first seed miss',
   SLOW,
   async ([changed, difference]) => {
     const scenario = `
       import { defineScenario, nodeProcess } from 'barksim';
+      import { execSync } from 'node:child_process';
       import './ignored.mjs';
+      if (${changed === 'INHERITED'}) execSync('exit');
       const { LIMIT } = process.env;
       const env = ${changed === 'COPIED'} ? process.env : {};
       const nodes = { n: nodeProcess('./build/server.mjs', { visibleFiles: ['build'], env }) };
@@ -98,7 +101,7 @@ it.for([
     execFileSync('git', ['init', '--quiet'], { cwd: workingDirectory() });
     const command = ['fuzz', 'built', '--seeds', '2', '--shard', '1/1', '--out', 'a'];
     await barksim(command);
-    if (changed !== 'COPIED') vi.stubEnv('UNUSED', '1');
+    if (!['COPIED', 'INHERITED'].includes(changed)) vi.stubEnv('UNUSED', '1');
     expect((await barksim(command)).stderr).toContain('resuming');
     if (!changed.endsWith('.mjs')) vi.stubEnv(changed, '1');
     else writeProject({ [changed]: `${readProjectFile(changed)}// edited` });
@@ -112,7 +115,9 @@ it.for([
 it('a shard starts over after a change to a variable that a library reads when it loads', SLOW, async () => {
   writeProject({
     'more.sim.mjs': "import 'library/dist/index.js';",
-    'node_modules/library/dist/index.js': 'exports.names = Object.keys(process.env); exports.mode = process.env.MODE;',
+    'node_modules/library/dist/index.js': `
+      exports.mode = process.env.MODE;
+      for (const name of Object.keys(process.env)) if (name.startsWith('APP_')) exports[name] = process.env[name];`,
   });
   // Install barksim next to the library, which it mustn't mistake for one of its own packages.
   const installed = path.join(workingDirectory(), 'node_modules/barksim');
@@ -125,6 +130,17 @@ it('a shard starts over after a change to a variable that a library reads when i
   await runWith({});
   expect(await runWith({ UNUSED: '1' })).toContain('resuming');
   expect(await runWith({ MODE: 'strict' })).toContain('starts over');
+  expect(await runWith({ APP_LIMIT: '1' })).toContain('starts over');
+});
+
+it.for([
+  ["doesn't pass", 'process.env.MODE', { status: 2, stdout: expect.stringMatching(/versions\s+of\s+\$MODE/) }],
+  ['warns', '({ ...process.env })', { status: 0, stderr: expect.stringContaining('versions of $MODE') }],
+] as const)('%s if shards had different values for %s', SLOW, async ([, read, expected]) => {
+  writeProject({ 'more.sim.mjs': `${read};` });
+  for (const MODE of ['1', '2'])
+    await spawnBarksim(['fuzz', 'ticks', '--seeds', '2', '--shard', `${MODE}/2`, '--out', 'a'], { env: { MODE } });
+  expect(await barksim(['merge', 'a'])).toMatchObject(expected);
 });
 
 it('warns if shards ran different build output', SLOW, async () => {

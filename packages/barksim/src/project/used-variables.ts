@@ -1,0 +1,89 @@
+/** Finds the environment variables that a shard depends on, by watching `process.env` while the scenario loads. */
+import { syncBuiltinESMExports } from 'node:module';
+import { fileURLToPath } from 'node:url';
+import { getCallSites } from 'node:util';
+import type { ShardVariables } from '@barksim/fuzzer';
+import { digestOf } from '@barksim/processes/cache-directory';
+import { isBarksimBuild } from '@barksim/processes/program-files';
+import { listUserModules } from '@barksim/project';
+
+const MAX_FRAMES = 30;
+
+/**
+ * Calls `load`, and also returns the variables that the user's modules have used meanwhile, directly, through a library
+ * or by starting a program. More are added if an option such as `env: process.env` is copied later.
+ */
+export async function recordVariables<Result>(load: () => Promise<Result>): Promise<[Result, ShardVariables]> {
+  const { env } = process;
+  const present = Object.keys(env).sort();
+  const used: Record<string, string> = {};
+  const named = new Set<string>();
+  // A copy reads every variable, which looks the same as reading each one by name.
+  let isCopied = false;
+  // A later copy happens during a run, where hashing isn't allowed.
+  let afterLoading: Record<string, string> | undefined;
+  const trapName = (trap: 'get' | 'has' | 'getOwnPropertyDescriptor') => (_env: unknown, name: string | symbol) => {
+    if (afterLoading === undefined && typeof name === 'string') {
+      const reader = findReader();
+      const isListing = trap === 'getOwnPropertyDescriptor';
+      if (isListing ? listsForUser(reader) : reader !== 'runtime') used[name] ??= hashBriefly(env[name]);
+      if (reader === 'user' && !isCopied) named.add(name);
+    }
+    return Reflect[trap](env, name);
+  };
+  process.env = new Proxy<NodeJS.ProcessEnv>(env, {
+    get: trapName('get'),
+    has: trapName('has'),
+    getOwnPropertyDescriptor: trapName('getOwnPropertyDescriptor'),
+    set: (_env, name, value) => Reflect.set(env, name, value),
+    ownKeys() {
+      if (afterLoading !== undefined || listsForUser(findReader())) {
+        Object.assign(used, afterLoading ?? hashVariables(env));
+        isCopied = true;
+      }
+      return Reflect.ownKeys(env);
+    },
+  });
+  syncBuiltinESMExports();
+  try {
+    return [await load(), { present, used, named: [...named] }];
+  } finally {
+    afterLoading = hashVariables(env);
+    process.env = env;
+    syncBuiltinESMExports();
+  }
+}
+
+function hashVariables(env: NodeJS.ProcessEnv): Record<string, string> {
+  return Object.fromEntries(Object.entries(env).map(([name, value]) => [name, hashBriefly(value)]));
+}
+
+/** Such a short hash shows a change, but doesn't give away a password, unless that is as short as a PIN. */
+function hashBriefly(value: unknown): string {
+  return digestOf(value).slice(0, 4);
+}
+
+/** Who has caused the current trap. A library either works for one of the user's modules, or is being imported. */
+type Reader = 'user' | 'library for user' | 'library' | 'runtime';
+
+function findReader(): Reader {
+  const scripts = getCallSites(MAX_FRAMES)
+    .slice(2)
+    .flatMap(({ scriptName }) => (scriptName.startsWith('file:') ? fileURLToPath(scriptName) : scriptName || []));
+  const [caller = ''] = scripts;
+  const userModules = listUserModules();
+  if (userModules.includes(caller)) return 'user';
+  // A program inherits every variable. One frame before whoever starts it belongs to our guard on `child_process`.
+  const readers = caller === 'node:child_process' ? scripts.filter((each) => !isNode(each)).slice(0, 2) : [caller];
+  if (readers.every((each) => isNode(each) || isBarksimBuild(each))) return 'runtime';
+  return userModules.some((file) => scripts.includes(file)) ? 'library for user' : 'library';
+}
+
+function isNode(script: string): boolean {
+  return script.startsWith('node:');
+}
+
+/** Many libraries list the variables when they're imported, only to pick out their own. That isn't a copy. */
+function listsForUser(reader: Reader): boolean {
+  return reader === 'user' || reader === 'library for user';
+}
