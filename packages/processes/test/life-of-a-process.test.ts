@@ -167,20 +167,31 @@ describe('an uncaught error', () => {
   it.each([
     ['an async hook', 'createHook({ before() { throw new Error("boom"); } }).enable(); process.nextTick(() => {});'],
     ['an exit listener', 'process.on("exit", () => { throw new Error("boom"); }); process.exit(0);'],
-    ['a tick, as a proxy', 'process.nextTick(() => { throw new Proxy({ boom: 1 }, new Proxy({}, { get: fail })); });'],
   ])('is a violation if it is thrown in %s', async (_where, code) => {
-    const main = `import { fail } from 'node:assert'; import { createHook } from 'node:async_hooks'; ${code}`;
+    const main = `import { createHook } from 'node:async_hooks'; ${code}`;
     expect((await runPrograms({ main })).report.violations[0]?.seen).toContain('boom');
   });
+
+  it.each(['hostile', 'Object.create(hostile)', "Object.defineProperty(new Error(), 'name', { get: fail })"])(
+    "is a violation if it can't be read, like %s",
+    async (value) => {
+      const main = `
+      const fail = () => { throw new Error('again'); };
+      const hostile = new Proxy({}, new Proxy({}, { get: fail }));
+      process.nextTick(() => { throw ${value}; });`;
+      expect((await runPrograms({ main })).report.violations[0]?.seen).toContain('a value that throws');
+    },
+  );
 
   it('cancels process.exit if an exit listener throws it', async () => {
     expect(
       await outputOf(`
         process.once('exit', () => { throw new Error('boom'); });
+        process.on('exit', () => console.log('exit'));
         try { process.exit(0); } catch (error) { console.log('caught', error.message); }
         setTimeout(() => console.log('alive'), 5);
       `),
-    ).toEqual(['caught boom', 'alive']);
+    ).toEqual(['caught boom', 'alive', 'exit']);
   });
 
   it("goes to the program's listeners first, and the process continues", async () => {

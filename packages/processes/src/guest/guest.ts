@@ -15,7 +15,7 @@
  * - Memory limits and garbage collection callbacks, because the real heap isn't deterministic.
  */
 import type { EventEmitter } from 'node:events';
-import { inspect, stripVTControlCharacters, types } from 'node:util';
+import { inspect, stripVTControlCharacters } from 'node:util';
 import {
   checkArguments,
   copyDataAndBytes,
@@ -298,32 +298,42 @@ export class Guest {
     this.#endWithError(1, error, origin === 'unhandledRejection' ? 'unhandled rejection:' : 'uncaught');
   }
 
-  /** Ends the process without asking its listeners, as Node.js does after an error in an async hook. */
+  /** Ends the process without an `uncaughtException` event, as Node.js does after an error in an async hook. */
   failFatally(error: unknown): void {
     if (!this.isDead && !(error instanceof ProcessEnded)) this.#endWithError(1, error, 'uncaught');
   }
 
   #endWithError(code: number, thrown: unknown, origin: string): void {
-    // Reading a proxy could throw again.
-    const error = types.isProxy(thrown) ? inspect(thrown) : thrown;
-    const toHost = (file: string): string => this.project.toHost(file);
-    const parts = error instanceof Error ? { name: error.name, ...partsOfError(error, toHost) } : undefined;
-    const placed = parts === undefined ? error : withPlace(error as Error, parts);
-    const text = `${origin} ${stripVTControlCharacters(parts ? `${parts.name}: ${parts.message}` : inspect(error))}`;
-    const description = textAt(text, parts?.place);
+    const { summary, place, ...errors } = this.#readThrown(thrown);
+    const text = `${origin} ${stripVTControlCharacters(summary)}`;
+    const description = textAt(text, place);
     // The parent decides whether to print the error.
     const isDetail = this.mainThread !== this || this.options.child?.stdio[2] !== undefined;
-    this.noteAt(() => ({ text, place: parts?.place, problem: description }), isDetail);
+    this.noteAt(() => ({ text, place, problem: description }), isDetail);
     if (!isDetail && !this.isDead) this.listener.onUncaughtPrinted?.(description);
-    this.uncaught ??= { error: placed, thrown: error, description, place: parts?.place };
+    this.uncaught ??= { ...errors, description, place };
     // As in Node.js, `exit` listeners are skipped if the `uncaughtException` listener itself threw.
     if (code === FAILED_HANDLER) this.#isExiting = true;
     this.end(code);
   }
 
+  /** A getter or a proxy can throw while it's being read. Such a value is replaced, so that nobody reads it again. */
+  #readThrown(thrown: unknown) {
+    try {
+      if (!(thrown instanceof Error)) return { error: thrown, thrown, summary: inspect(thrown), place: undefined };
+      const parts = { name: thrown.name, ...partsOfError(thrown, (file) => this.project.toHost(file)) };
+      const summary = `${parts.name}: ${parts.message}`;
+      return { error: withPlace(thrown, parts), thrown, summary, place: parts.place };
+    } catch {
+      const error = new Error('a value that throws when it is read');
+      return { error, thrown: error, summary: error.message, place: undefined };
+    }
+  }
+
   /**
    * Runs the `exit` listeners and ends the process. If a listener calls this, the remaining ones are skipped. As in
-   * Node.js, a listener's error cancels an exit by the program, and is thrown to the caller.
+   * Node.js, a listener's error cancels an exit by the program, and is thrown to the caller, unless the program has
+   * worker threads.
    */
   end(code: number | undefined, by: 'program' | 'runtime' = 'runtime'): void {
     if (this.isDead) return;
@@ -390,6 +400,8 @@ export class Guest {
     this.enter(() => this.process.emit('beforeExit', this.process.exitCode ?? 0));
     if (this.#hasWork()) return;
     this.hasRunOutOfWork = true;
+    // Node.js emits `exit` here even after a canceled `process.exit`.
+    this.#isExiting = false;
     if (this.isLoading) this.note(() => 'Warning: the program is stuck on a top-level await that can never settle');
     this.enter(() => this.end(this.process.exitCode ?? (this.isLoading ? UNSETTLED_AWAIT : undefined)));
   }

@@ -180,7 +180,9 @@ export class Project {
    * may import anything, because it can only have been loaded at the user's request, through the `substitutes` option.
    */
   mayImport(file: string, importer: string): boolean {
-    if (this.#isLocal(toSimulatedPath(toProjectPath(this.toHost(file))))) return false;
+    // A linked package can have a repository of its own, which is outside the mounts.
+    if (file.includes('/.git/')) return false;
+    if (!INSTALLED.test(file) && this.#isLocal(toSimulatedPath(toProjectPath(this.toHost(file))))) return false;
     if (!this.#hidesModule(file) || this.#hidesModule(importer)) return true;
     this.#report(file, 'create it with cachedBuild, or add it to visibleFiles');
     return false;
