@@ -43,6 +43,8 @@ interface Part {
   /** Interrupts the shard once this many seeds have run. */
   readonly stopsAfter?: number;
   readonly more?: Partial<CampaignOptions>;
+  /** The attempt starts in this year, which is also the value of a variable that it uses. */
+  readonly year?: string;
 }
 
 /** Runs or resumes one shard, and writes its progress and failures. Returns the shard file's path. */
@@ -51,13 +53,14 @@ async function runShard({ number, count, ...rest }: Part): Promise<string> {
   const out = path.join(directory, into);
   const shard = { number, count };
   const campaign = identifyCampaign(scenario, seeds, options);
-  const variables = { present: [], used: {}, named: [] };
+  const { year = '2027' } = rest;
+  const variables = { present: ['YEAR'], used: { YEAR: year }, named: [] };
   const identity = { shard, campaign, commit: null, code: code.repeat(16), settings: {}, loaded: {}, variables };
   const earlier = findFurthestAttempt(out, identity, warn);
   const files = new Map(earlier?.files);
   const file = newShardFile(out, identity);
   const timeBudgetMillis = rest.more?.timeBudgetMillis ?? 0;
-  const attempt = { ...identity, startedAt: '2027-01-01T00:00:00.000Z', workers: 1, timeBudgetMillis, files };
+  const attempt = { ...identity, startedAt: `${year}-01-01T00:00:00.000Z`, workers: 1, timeBudgetMillis, files };
   const save = (checkpoint: Checkpoint): void => writeShardFile(file, { ...attempt, ...checkpoint });
   const stop = new AbortController();
   await runCampaign(
@@ -113,6 +116,15 @@ describe('merged shards', () => {
   it('can share a directory', async () => {
     for (const number of [1, 2]) await runShard({ number, count: 2 });
     expect(merge('.').result.seedsRun).toBe(20);
+  });
+
+  it.for([
+    ['2026', undefined],
+    ['2028', [expect.stringContaining('another version of $YEAR')]],
+  ] as const)('only ignore an interrupted attempt with other variables if it is older: %s', async ([year, missing]) => {
+    await runShard({ number: 1, count: 1, options: {}, year, stopsAfter: 1 });
+    await runShard({ number: 1, count: 1, options: {} });
+    expect(merge('.').result.missing).toEqual(missing);
   });
 
   it('report a gap in the fault-free run only once', async () => {

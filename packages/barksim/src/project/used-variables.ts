@@ -15,11 +15,11 @@ const MAX_FRAMES = 30;
  */
 export async function recordVariables<Result>(load: () => Promise<Result>): Promise<[Result, ShardVariables]> {
   const { env } = process;
-  const present = Object.keys(env).sort();
+  const initial = { ...env };
   const used: Record<string, string> = {};
   const named = new Set<string>();
-  // A copy reads every variable, which looks the same as reading each one by name.
-  let isCopied = false;
+  // Once the user's own code has listed the variables, a read may be part of a loop over all of them.
+  let isListedByUser = false;
   // A later copy happens during a run, where hashing isn't allowed.
   let afterLoading: Record<string, string> | undefined;
   const trapName = (trap: 'get' | 'has' | 'getOwnPropertyDescriptor') => (_env: unknown, name: string | symbol) => {
@@ -27,7 +27,8 @@ export async function recordVariables<Result>(load: () => Promise<Result>): Prom
       const reader = findReader();
       const isListing = trap === 'getOwnPropertyDescriptor';
       if (isListing ? listsForUser(reader) : reader !== 'runtime') used[name] ??= hashBriefly(env[name]);
-      if (reader === 'user' && !isCopied) named.add(name);
+      // What the scenario has set by itself may differ on purpose, like a temporary directory.
+      if (reader === 'user' && !isListedByUser && env[name] === initial[name]) named.add(name);
     }
     return Reflect[trap](env, name);
   };
@@ -37,16 +38,15 @@ export async function recordVariables<Result>(load: () => Promise<Result>): Prom
     getOwnPropertyDescriptor: trapName('getOwnPropertyDescriptor'),
     set: (_env, name, value) => Reflect.set(env, name, value),
     ownKeys() {
-      if (afterLoading !== undefined || listsForUser(findReader())) {
-        Object.assign(used, afterLoading ?? hashVariables(env));
-        isCopied = true;
-      }
+      const reader = afterLoading === undefined ? findReader() : 'user';
+      if (listsForUser(reader)) Object.assign(used, afterLoading ?? hashVariables(env));
+      isListedByUser ||= reader === 'user';
       return Reflect.ownKeys(env);
     },
   });
   syncBuiltinESMExports();
   try {
-    return [await load(), { present, used, named: [...named] }];
+    return [await load(), { present: Object.keys(initial).sort(), used, named: [...named] }];
   } finally {
     afterLoading = hashVariables(env);
     process.env = env;
@@ -73,7 +73,7 @@ function findReader(): Reader {
   const [caller = ''] = scripts;
   const userModules = listUserModules();
   if (userModules.includes(caller)) return 'user';
-  // A program inherits every variable. One frame before whoever starts it belongs to our guard on `child_process`.
+  // A program reads the variables for whoever starts it. That's the second caller, after the wrapper from `traps.ts`.
   const readers = caller === 'node:child_process' ? scripts.filter((each) => !isNode(each)).slice(0, 2) : [caller];
   if (readers.every((each) => isNode(each) || isBarksimBuild(each))) return 'runtime';
   return userModules.some((file) => scripts.includes(file)) ? 'library for user' : 'library';

@@ -245,7 +245,7 @@ function chooseAttempt(attempts: readonly Attempt[], missing: string[]): Attempt
   const sorted = attempts.toSorted(byProgress);
   const finished = sorted.findLast(isFinished);
   const chosen = sorted.findLast((each) => !isFinished(each) && !replaces(finished, each)) ?? finished!;
-  const other = sorted.find((each) => each.code !== chosen.code || listChanges(each, chosen).length > 0);
+  const other = sorted.find((each) => each.code !== chosen.code || isRival(each, chosen));
   if (other !== undefined) {
     const [change] = listChanges(other, chosen);
     const difference = change === undefined ? 'different code' : `another version of ${change.name}`;
@@ -254,13 +254,22 @@ function chooseAttempt(attempts: readonly Attempt[], missing: string[]): Attempt
   return chosen;
 }
 
+/** Whether `other` used other files or variables, and isn't just an interrupted attempt on an earlier machine. */
+function isRival(other: Attempt, chosen: Attempt): boolean {
+  const isAbandoned = !isFinished(other) && byStart(other, chosen) < 0;
+  return listChanges(other, chosen).some(({ mayBeIncidental }) => !(isAbandoned && mayBeIncidental));
+}
+
 /** Describes the first difference between any two shards that `isWanted` accepts. */
 function describeChange(shards: readonly Attempt[], isWanted: (change: Change) => boolean): string | undefined {
-  const remedy = 'If one of them is outdated, delete it and run its shard again';
   for (const [at, one] of shards.entries()) {
     for (const other of shards.slice(at + 1)) {
       const name = listChanges(one, other).find(isWanted)?.name;
-      if (name !== undefined) return `${one.file} and ${other.file} used different versions of ${name}. ${remedy}`;
+      if (name === undefined) continue;
+      const difference = name.startsWith('$')
+        ? `values of ${name}. Give it the same value in every shard`
+        : `versions of ${name}. If one of them is outdated, delete it and run its shard again`;
+      return `${one.file} and ${other.file} used different ${difference}`;
     }
   }
   return undefined;

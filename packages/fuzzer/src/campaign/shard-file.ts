@@ -275,15 +275,28 @@ function listChangedHashes(one: ShardIdentity['loaded'], other: ShardIdentity['l
   return Object.keys(one).filter((name) => Object.hasOwn(other, name) && one[name] !== other[name]);
 }
 
+function readAttempts(
+  directory: string,
+  identity: ShardIdentity,
+  onUnreadable: (problem: string) => void,
+): ShardResult[] {
+  const own = listShardFiles(directory).filter((name) => name.startsWith(prefixOf(identity)));
+  const files = own.map((name) => path.join(directory, name));
+  return [...readEach(files, readShardFile, onUnreadable).values()];
+}
+
+/** Returns a file or variable that keeps an earlier attempt from being resumed, if its code and options are the same. */
+export function findChange(directory: string, identity: ShardIdentity): Change | undefined {
+  return readAttempts(directory, identity, () => {}).flatMap((attempt) => listChanges(attempt, identity))[0];
+}
+
 /** Returns the readable attempt to resume. Throws InputFileError if the first seed ran differently. */
 export function findFurthestAttempt(
   directory: string,
   identity: ShardIdentity,
   onUnreadable: (problem: string) => void,
 ): ShardResult | undefined {
-  const own = listShardFiles(directory).filter((name) => name.startsWith(prefixOf(identity)));
-  const files = own.map((name) => path.join(directory, name));
-  const readable = [...readEach(files, readShardFile, onUnreadable).values()];
+  const readable = readAttempts(directory, identity, onUnreadable);
   const attempts = readable.filter((attempt) => listChanges(attempt, identity).length === 0);
   if (attempts.some(({ campaign }) => haveDifferentRuns(campaign, identity.campaign)))
     throw new InputFileError(

@@ -425,8 +425,8 @@ async function openShard({ project }: CommandContext, plan: FuzzPlan): Promise<S
   const seedsRun = store.earlier?.result.seedsRun;
   if (seedsRun !== undefined)
     printProblem(terminal, `resuming the shard in ${plan.out} after ${counted(seedsRun, 'seed')}`);
-  if (store.startsOver) {
-    const problem = `the shard in ${plan.out} starts over, because no attempt there has the same code and options`;
+  if (store.reasonToStartOver !== undefined) {
+    const problem = `the shard in ${plan.out} starts over, because ${store.reasonToStartOver}`;
     printProblem(terminal, `${problem}. \`merge\` also reads the old results, so delete them if they're outdated`);
   }
   return store;

@@ -1,5 +1,6 @@
 /** Saves a shard's progress in its `--out` directory, and finds the progress of earlier attempts there. */
 import {
+  findChange,
   findFurthestAttempt,
   hasAttempt,
   newShardFile,
@@ -22,8 +23,8 @@ interface Destination {
 
 export class ShardStore implements CheckpointStore {
   readonly earlier: ShardResult | undefined;
-  /** Whether the shard has run before, but none of those attempts can be resumed. */
-  readonly startsOver: boolean;
+  /** Only set if the shard has run before, but none of those attempts can be resumed. */
+  readonly reasonToStartOver: string | undefined;
   /** The failure files of all attempts, by `keyOfFailure`. The campaign adds to them. */
   readonly files: Map<string, string>;
   /** False if the latest checkpoint couldn't be written. */
@@ -37,7 +38,7 @@ export class ShardStore implements CheckpointStore {
     this.earlier = findFurthestAttempt(destination.out, identity, (problem) =>
       printProblem(destination.terminal, `${problem}. Skipping it, but \`merge\` won't pass until you delete it`),
     );
-    this.startsOver = this.earlier === undefined && hasAttempt(destination.out, identity);
+    this.reasonToStartOver = this.earlier === undefined ? findReasonToStartOver(destination.out, identity) : undefined;
     this.files = new Map(this.earlier?.files);
     this.#destination = destination;
     const loaded = { ...this.earlier?.loaded, ...identity.loaded };
@@ -55,4 +56,10 @@ export class ShardStore implements CheckpointStore {
     const content = { ...this.#identity, ...attempt, ...checkpoint, files: this.files };
     this.isSaved = writeOrWarn(terminal, `the shard's result to ${out}`, () => writeShardFile(this.#file, content));
   }
+}
+
+function findReasonToStartOver(out: string, identity: ShardIdentity): string | undefined {
+  if (!hasAttempt(out, identity)) return undefined;
+  const change = findChange(out, identity);
+  return change === undefined ? 'no attempt there has the same code and options' : `${change.name} has changed`;
 }

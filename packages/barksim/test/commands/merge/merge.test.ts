@@ -105,7 +105,7 @@ it.for([
     expect((await barksim(command)).stderr).toContain('resuming');
     if (!changed.endsWith('.mjs')) vi.stubEnv(changed, '1');
     else writeProject({ [changed]: `${readProjectFile(changed)}// edited` });
-    expect((await barksim(command)).stderr).toContain('starts over');
+    expect((await barksim(command)).stderr).toContain(`starts over, because ${difference} has changed`);
     expect((await barksim(command)).stderr).toContain('resuming');
     const { stdout } = await barksim(['merge', 'a']);
     expect(stdout.replaceAll(/\s+/g, ' ')).toContain(`the same shard with another version of ${difference};`);
@@ -134,10 +134,15 @@ it('a shard starts over after a change to a variable that a library reads when i
 });
 
 it.for([
-  ["doesn't pass", 'process.env.MODE', { status: 2, stdout: expect.stringMatching(/versions\s+of\s+\$MODE/) }],
-  ['warns', '({ ...process.env })', { status: 0, stderr: expect.stringContaining('versions of $MODE') }],
+  [
+    "doesn't pass",
+    "execSync('exit'); process.env.MODE",
+    { status: 2, stdout: expect.stringMatching(/values\s+of\s+\$MODE/) },
+  ],
+  ['passes', 'process.env.OWN = String(process.pid); process.env.OWN', { status: 0 }],
+  ['warns', '({ ...process.env })', { status: 0, stderr: expect.stringContaining('values of $MODE') }],
 ] as const)('%s if shards had different values for %s', SLOW, async ([, read, expected]) => {
-  writeProject({ 'more.sim.mjs': `${read};` });
+  writeProject({ 'more.sim.mjs': `import { execSync } from 'node:child_process'; ${read};` });
   for (const MODE of ['1', '2'])
     await spawnBarksim(['fuzz', 'ticks', '--seeds', '2', '--shard', `${MODE}/2`, '--out', 'a'], { env: { MODE } });
   expect(await barksim(['merge', 'a'])).toMatchObject(expected);
