@@ -114,6 +114,16 @@ it('a submodule follows its own ignore rules', async () => {
   expect(await simulate()).toEqual(['main.cjs package.json sub sub/.gitignore sub/local']);
 });
 
+it("a repository's workspace doesn't depend on an outer repository that ignores it", async () => {
+  writeProject({
+    'local/api/package.json': '{}',
+    'local/api/main.cjs': "require('../lib/index.js');",
+    'local/lib/index.js': 'console.log(__filename);',
+  });
+  git('init', '--quiet', 'local');
+  expect(await simulate({}, '../local/api/main.cjs')).toEqual(['/workspace/lib/index.js']);
+});
+
 it.each(['api', '*'])('only settings files are hidden if git ignores the whole package with %s', async (pattern) => {
   writePackage({ 'main.cjs': LIST, '.env': '', local: '', '../.gitignore': pattern });
   expect(await simulate()).toEqual(['local main.cjs package.json']);
