@@ -166,6 +166,7 @@ describe('an uncaught error', () => {
 
   it.each([
     ['an async hook', 'createHook({ before() { throw new Error("boom"); } }).enable(); process.nextTick(() => {});'],
+    ['an async exit listener', 'process.on("exit", async () => { throw new Error("boom"); });'],
     ['an exit listener', 'process.on("exit", () => { throw new Error("boom"); }); process.exit(0);'],
   ])('is a violation if it is thrown in %s', async (_where, code) => {
     const main = `import { createHook } from 'node:async_hooks'; ${code}`;
@@ -182,6 +183,17 @@ describe('an uncaught error', () => {
       expect((await runPrograms({ main })).report.violations[0]?.seen).toContain('a value that throws');
     },
   );
+
+  it("can't come from a tick that an exit listener has queued, because only promise reactions still run", async () => {
+    expect(
+      await outputOf(`
+        process.on('exit', () => {
+          process.nextTick(() => { throw new Error('boom'); });
+          Promise.resolve().then(() => console.log('reaction'));
+        });
+      `),
+    ).toEqual(['reaction']);
+  });
 
   it('cancels process.exit if an exit listener throws it', async () => {
     expect(

@@ -146,7 +146,8 @@ export class Guest {
   waitsFor: string | undefined = undefined;
   /** Whether the process exited because its event loop was empty, rather than through `process.exit`. */
   hasRunOutOfWork = false;
-  #isExiting = false;
+  /** Whether the `exit` listeners have started to run. */
+  isExiting = false;
   /** Set while the `exit` listeners are waiting for promise reactions to finish. */
   #isExitPostponed = false;
   #workingDirectory = WORKING_DIRECTORY;
@@ -313,7 +314,7 @@ export class Guest {
     if (!isDetail && !this.isDead) this.listener.onUncaughtPrinted?.(description);
     this.uncaught ??= { ...errors, description, place };
     // As in Node.js, `exit` listeners are skipped if the `uncaughtException` listener itself threw.
-    if (code === FAILED_HANDLER) this.#isExiting = true;
+    if (code === FAILED_HANDLER) this.isExiting = true;
     this.end(code);
   }
 
@@ -338,8 +339,8 @@ export class Guest {
   end(code: number | undefined, by: 'program' | 'runtime' = 'runtime'): void {
     if (this.isDead) return;
     if (code !== undefined) this.process.exitCode = code;
-    const hasListeners = !this.#isExiting && this.process.listenerCount('exit') > 0;
-    this.#isExiting = true;
+    const hasListeners = !this.isExiting && this.process.listenerCount('exit') > 0;
+    this.isExiting = true;
     // A listener might wait for another thread, which can't run while this one is inside a promise reaction.
     this.#isExitPostponed = hasListeners && this.#hasOtherThreads();
     if (this.#isExitPostponed) this.exitCode = this.process.exitCode ?? 0;
@@ -400,10 +401,12 @@ export class Guest {
     this.enter(() => this.process.emit('beforeExit', this.process.exitCode ?? 0));
     if (this.#hasWork()) return;
     this.hasRunOutOfWork = true;
-    // Node.js emits `exit` here even after a canceled `process.exit`.
-    this.#isExiting = false;
     if (this.isLoading) this.note(() => 'Warning: the program is stuck on a top-level await that can never settle');
-    this.enter(() => this.end(this.process.exitCode ?? (this.isLoading ? UNSETTLED_AWAIT : undefined)));
+    if (this.isLoading) this.process.exitCode ??= UNSETTLED_AWAIT;
+    // Unlike `process.exit`, this always emits `exit`, and still runs the promise reactions that its listeners queue.
+    this.isExiting = true;
+    this.enter(() => this.process.emit('exit', this.process.exitCode ?? 0));
+    this.enter(() => this.end(undefined));
   }
 
   randomUint32(): number {
