@@ -1,4 +1,5 @@
 /** Finds the environment variables that a shard depends on, by watching `process.env` while the scenario loads. */
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { syncBuiltinESMExports } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { getCallSites } from 'node:util';
@@ -8,10 +9,12 @@ import { isBarksimBuild } from '@barksim/processes/program-files';
 import { listUserModules } from '@barksim/project';
 
 const MAX_FRAMES = 30;
+/** The modules that call us when a program or a thread inherits the variables. */
+const STARTERS = new Set(['node:child_process', 'node:diagnostics_channel']);
 
 /**
  * Calls `load`, and also returns the variables that the user's modules have used meanwhile, directly, through a library
- * or by starting a program. More are added if an option such as `env: process.env` is copied later.
+ * or by starting a program or a thread. More are added if an option such as `env: process.env` is copied later.
  */
 export async function recordVariables<Result>(load: () => Promise<Result>): Promise<[Result, ShardVariables]> {
   const { env } = process;
@@ -44,12 +47,18 @@ export async function recordVariables<Result>(load: () => Promise<Result>): Prom
       return Reflect.ownKeys(env);
     },
   });
+  // A thread's copy is made by native code, which bypasses the proxy.
+  const onThread = (): void => {
+    if (listsForUser(findReader())) Object.assign(used, hashVariables(env));
+  };
+  subscribe('worker_threads', onThread);
   syncBuiltinESMExports();
   try {
     return [await load(), { present: Object.keys(initial).sort(), used, named: [...named] }];
   } finally {
     afterLoading = hashVariables(env);
     process.env = env;
+    unsubscribe('worker_threads', onThread);
     syncBuiltinESMExports();
   }
 }
@@ -73,8 +82,8 @@ function findReader(): Reader {
   const [caller = ''] = scripts;
   const userModules = listUserModules();
   if (userModules.includes(caller)) return 'user';
-  // A program reads the variables for whoever starts it. That's the second caller, after the wrapper from `traps.ts`.
-  const readers = caller === 'node:child_process' ? scripts.filter((each) => !isNode(each)).slice(0, 2) : [caller];
+  // What matters is who starts it, which may be the second caller because `traps.ts` adds a wrapper.
+  const readers = STARTERS.has(caller) ? scripts.filter((each) => !isNode(each)).slice(0, 2) : [caller];
   if (readers.every((each) => isNode(each) || isBarksimBuild(each))) return 'runtime';
   return userModules.some((file) => scripts.includes(file)) ? 'library for user' : 'library';
 }

@@ -260,15 +260,19 @@ function isRival(other: Attempt, chosen: Attempt): boolean {
   return listChanges(other, chosen).some(({ mayBeIncidental }) => !(isAbandoned && mayBeIncidental));
 }
 
-/** Describes the first difference between any two shards that `isWanted` accepts. */
+/** Describes the first two shards that differ in a way that `isWanted` accepts. */
 function describeChange(shards: readonly Attempt[], isWanted: (change: Change) => boolean): string | undefined {
   for (const [at, one] of shards.entries()) {
     for (const other of shards.slice(at + 1)) {
-      const name = listChanges(one, other).find(isWanted)?.name;
-      if (name === undefined) continue;
-      const difference = name.startsWith('$')
-        ? `values of ${name}. Give it the same value in every shard`
-        : `versions of ${name}. If one of them is outdated, delete it and run its shard again`;
+      const names = listChanges(one, other)
+        .filter(isWanted)
+        .map(({ name }) => name);
+      if (names.length === 0) continue;
+      const file = names.find((name) => !name.startsWith('$'));
+      const difference =
+        file === undefined
+          ? `values of ${names.sort().join(', ')}. What the scenario depends on must be the same in every shard`
+          : `versions of ${file}. If one of them is outdated, delete it and run its shard again`;
       return `${one.file} and ${other.file} used different ${difference}`;
     }
   }

@@ -285,7 +285,7 @@ function readAttempts(
   return [...readEach(files, readShardFile, onUnreadable).values()];
 }
 
-/** Returns a file or variable that keeps an earlier attempt from being resumed, if its code and options are the same. */
+/** Returns a file or variable that has changed since an attempt with the same code and options. */
 export function findChange(directory: string, identity: ShardIdentity): Change | undefined {
   return readAttempts(directory, identity, () => {}).flatMap((attempt) => listChanges(attempt, identity))[0];
 }

@@ -76,7 +76,8 @@ it.for([
   ['ignored.mjs', 'ignored.mjs'],
   ['LIMIT', '$LIMIT'],
   ['COPIED', '$COPIED'],
-  ['INHERITED', '$INHERITED'],
+  ['IN_PROGRAM', '$IN_PROGRAM'],
+  ['IN_THREAD', '$IN_THREAD'],
 ] as const)(
   'a shard starts over after a change to %s, which Git and the first seed miss',
   SLOW,
@@ -84,8 +85,10 @@ it.for([
     const scenario = `
       import { defineScenario, nodeProcess } from 'barksim';
       import { execSync } from 'node:child_process';
+      import { Worker } from 'node:worker_threads';
       import './ignored.mjs';
-      if (${changed === 'INHERITED'}) execSync('exit');
+      if (${changed === 'IN_PROGRAM'}) execSync('exit');
+      if (${changed === 'IN_THREAD'}) new Worker('', { eval: true });
       const { LIMIT } = process.env;
       const env = ${changed === 'COPIED'} ? process.env : {};
       const nodes = { n: nodeProcess('./build/server.mjs', { visibleFiles: ['build'], env }) };
@@ -101,7 +104,7 @@ it.for([
     execFileSync('git', ['init', '--quiet'], { cwd: workingDirectory() });
     const command = ['fuzz', 'built', '--seeds', '2', '--shard', '1/1', '--out', 'a'];
     await barksim(command);
-    if (!['COPIED', 'INHERITED'].includes(changed)) vi.stubEnv('UNUSED', '1');
+    if (!['COPIED', 'IN_PROGRAM', 'IN_THREAD'].includes(changed)) vi.stubEnv('UNUSED', '1');
     expect((await barksim(command)).stderr).toContain('resuming');
     if (!changed.endsWith('.mjs')) vi.stubEnv(changed, '1');
     else writeProject({ [changed]: `${readProjectFile(changed)}// edited` });
@@ -140,11 +143,13 @@ it.for([
     { status: 2, stdout: expect.stringMatching(/values\s+of\s+\$MODE/) },
   ],
   ['passes', 'process.env.OWN = String(process.pid); process.env.OWN', { status: 0 }],
-  ['warns', '({ ...process.env })', { status: 0, stderr: expect.stringContaining('values of $MODE') }],
+  ['warns', '({ ...process.env })', { status: 0, stderr: expect.stringContaining('values of $JOB, $MODE.') }],
 ] as const)('%s if shards had different values for %s', SLOW, async ([, read, expected]) => {
   writeProject({ 'more.sim.mjs': `import { execSync } from 'node:child_process'; ${read};` });
   for (const MODE of ['1', '2'])
-    await spawnBarksim(['fuzz', 'ticks', '--seeds', '2', '--shard', `${MODE}/2`, '--out', 'a'], { env: { MODE } });
+    await spawnBarksim(['fuzz', 'ticks', '--seeds', '2', '--shard', `${MODE}/2`, '--out', 'a'], {
+      env: { JOB: MODE, MODE },
+    });
   expect(await barksim(['merge', 'a'])).toMatchObject(expected);
 });
 
