@@ -237,10 +237,10 @@ const SHARED_CHUNKS = [
   },
   // Every command masks its output. Without this chunk, that would pull in `authoring` and the engine.
   { name: 'masks', test: /wire.dist.masks/ },
-  { name: 'project-paths', test: /processes.dist.(current-project|paths.(paths|project-boundary))\.js$/ },
+  { name: 'project-paths', test: /processes.dist.(current-project|paths.paths)\.js$/ },
   { name: 'engine', test: /sim-core.dist.(?!testing)/ },
   { name: 'authoring', test: /authoring.dist/ },
-  { name: 'git-files', test: /processes.dist.(env-files|paths.(git-files|visibility))\.js$/ },
+  { name: 'git-files', test: /processes.dist.(env-files|paths.(git-files|project-boundary|visibility))\.js$/ },
   // Pages and the debugger parse the built-in nodes' chunks to instrument them, so keep other code out of those.
   { name: 'raft-nodes', test: /barkfs-nodes.dist.raft/ },
   { name: 'built-in-nodes', test: /barkfs-nodes.dist|scenarios.dist.\w+.zoo./ },
