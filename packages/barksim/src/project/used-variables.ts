@@ -78,14 +78,19 @@ type Reader = 'user' | 'library for user' | 'library' | 'runtime';
 function findReader(): Reader {
   const scripts = getCallSites(MAX_FRAMES)
     .slice(2)
-    .flatMap(({ scriptName }) => (scriptName.startsWith('file:') ? fileURLToPath(scriptName) : scriptName || []));
+    // Each loaded copy of barksim wraps Node's functions in a proxy. See `traps.ts`.
+    .filter(({ functionName, scriptName }) => functionName !== 'apply' || !isBarksimBuild(toFile(scriptName)))
+    .flatMap(({ scriptName }) => toFile(scriptName) || []);
   const [caller = ''] = scripts;
   const userModules = listUserModules();
   if (userModules.includes(caller)) return 'user';
-  // What matters is who starts it, which may be the second caller because `traps.ts` adds a wrapper.
-  const readers = STARTERS.has(caller) ? scripts.filter((each) => !isNode(each)).slice(0, 2) : [caller];
-  if (readers.every((each) => isNode(each) || isBarksimBuild(each))) return 'runtime';
+  const reader = STARTERS.has(caller) ? (scripts.find((each) => !isNode(each)) ?? caller) : caller;
+  if (isNode(reader) || isBarksimBuild(reader)) return 'runtime';
   return userModules.some((file) => scripts.includes(file)) ? 'library for user' : 'library';
+}
+
+function toFile(scriptName: string): string {
+  return scriptName.startsWith('file:') ? fileURLToPath(scriptName) : scriptName;
 }
 
 function isNode(script: string): boolean {

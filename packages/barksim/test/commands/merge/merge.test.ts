@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
+import { trapModules } from '@barksim/sim-core';
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { filesIn, SLOW, temporaryFolder, workingDirectory, writeProject } from '../../../../../testing/test-kit.ts';
 import { barksim, parsed, spawnBarksim } from '../../support/run-barksim.ts';
@@ -82,6 +83,8 @@ it.for([
   'a shard starts over after a change to %s, which Git and the first seed miss',
   SLOW,
   async ([changed, difference]) => {
+    // Wrap `execSync` a second time, as another copy of barksim would.
+    trapModules();
     const scenario = `
       import { defineScenario, nodeProcess } from 'barksim';
       import { execSync } from 'node:child_process';
