@@ -30,7 +30,7 @@ export async function recordVariables<Result>(load: () => Promise<Result>): Prom
       const reader = findReader();
       const isListing = trap === 'getOwnPropertyDescriptor';
       if (isListing ? listsForUser(reader) : reader !== 'runtime') used[name] ??= hashBriefly(env[name]);
-      // What the scenario has set by itself may differ on purpose, like a temporary directory.
+      // A value that the scenario has set, such as a temporary directory, may differ on purpose.
       if (reader === 'user' && !isListedByUser && env[name] === initial[name]) named.add(name);
     }
     return Reflect[trap](env, name);
@@ -72,7 +72,7 @@ function hashBriefly(value: unknown): string {
   return digestOf(value).slice(0, 4);
 }
 
-/** Who has caused the current trap. A library either works for one of the user's modules, or is being imported. */
+/** The code that is reading `process.env`. A library is either called by a user's module, or is being imported. */
 type Reader = 'user' | 'library for user' | 'library' | 'runtime';
 
 function findReader(): Reader {
