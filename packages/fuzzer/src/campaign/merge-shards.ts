@@ -271,7 +271,7 @@ function describeChange(shards: readonly Attempt[], isWanted: (change: Change) =
       const file = names.find((name) => !name.startsWith('$'));
       const difference =
         file === undefined
-          ? `values of ${names.sort().join(', ')}. What the scenario depends on must be the same in every shard`
+          ? `values of ${names.sort().join(', ')}. If they affect the scenario, give every shard the same values`
           : `versions of ${file}. If one of them is outdated, delete it and run its shard again`;
       return `${one.file} and ${other.file} used different ${difference}`;
     }
