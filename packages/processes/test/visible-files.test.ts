@@ -124,6 +124,15 @@ it("a repository's workspace doesn't depend on an outer repository that ignores 
   expect(await simulate({}, '../local/api/main.cjs')).toEqual(['/workspace/lib/index.js']);
 });
 
+it("a package at the top of its repository doesn't see an outer repository that ignores it", async () => {
+  writeProject({
+    'local/package.json': '{}',
+    'local/main.cjs': "console.log(require('fs').existsSync('/workspace'));",
+  });
+  git('init', '--quiet', 'local');
+  expect(await simulate({}, '../local/main.cjs')).toEqual(['false']);
+});
+
 it.each(['api', '*'])('only settings files are hidden if git ignores the whole package with %s', async (pattern) => {
   writePackage({ 'main.cjs': LIST, '.env': '', local: '', '../.gitignore': pattern });
   expect(await simulate()).toEqual(['local main.cjs package.json']);

@@ -47,7 +47,7 @@ function mountsOf({ packageDirectory, build }: ProjectOptions): Mounts {
   const real = outsideOfGuests(() => fs.realpathSync(packageDirectory));
   const root = outsideOfGuests(() => findProjectRoot(real));
   const all: Mount[] = [[toSimulatedPath(real), WORKING_DIRECTORY]];
-  if (root !== undefined) all.push([toSimulatedPath(root), WORKSPACE]);
+  if (root !== undefined && root !== real) all.push([toSimulatedPath(root), WORKSPACE]);
   mounts = new Mounts(all, build && overlayOf(outsideOfGuests(() => build.prepare())));
   knownMounts.set(build ?? packageDirectory, mounts);
   return mounts;
@@ -180,9 +180,7 @@ export class Project {
    * may import anything, because it can only have been loaded at the user's request, through the `substitutes` option.
    */
   mayImport(file: string, importer: string): boolean {
-    // A linked package can have a repository of its own, which is outside the mounts.
-    if (file.includes('/.git/')) return false;
-    if (!INSTALLED.test(file) && this.#isLocal(toSimulatedPath(toProjectPath(this.toHost(file))))) return false;
+    if (this.#isLocal(toSimulatedPath(toProjectPath(this.toHost(file))))) return false;
     if (!this.#hidesModule(file) || this.#hidesModule(importer)) return true;
     this.#report(file, 'create it with cachedBuild, or add it to visibleFiles');
     return false;
@@ -252,7 +250,8 @@ export class Project {
   #isLocal(real: string): boolean {
     const roots = [this.#directory, ...this.#mounts.all.map(([root]) => root)];
     const innermost = roots.find((root) => isInside(real, root));
-    return innermost !== undefined && LOCAL_DIRECTORIES.test(real.slice(innermost.length));
+    // A linked package outside the mounts can have a repository of its own.
+    return innermost === undefined ? real.includes('/.git/') : LOCAL_DIRECTORIES.test(real.slice(innermost.length));
   }
 
   /** Returns the real path of an existing file, with symbolic links resolved. */

@@ -4,10 +4,13 @@ import path from 'node:path';
 import { findRepository, standingOf } from './git-files.ts';
 import { toSimulatedPath } from './paths.ts';
 
-/** Returns the outermost repository or workspace around a path, but stops at a repository that another one ignores. */
-export function findProjectRoot(file: string): string | undefined {
+/**
+ * Returns the outermost repository or package that contains a directory, which may be the directory itself. The search
+ * stops at a repository that another one ignores.
+ */
+export function findProjectRoot(directory: string): string | undefined {
   let root: string | undefined;
-  for (let folder = path.dirname(file); folder !== path.dirname(folder); folder = path.dirname(folder)) {
+  for (let folder = directory; folder !== path.dirname(folder); folder = path.dirname(folder)) {
     const isRepository = fs.existsSync(path.join(folder, '.git'));
     if (isRepository || fs.existsSync(path.join(folder, 'package.json'))) root = folder;
     if (isRepository && isIgnoredByOuterRepository(folder)) break;
@@ -15,7 +18,7 @@ export function findProjectRoot(file: string): string | undefined {
   return root;
 }
 
-/** True for a checkout in a home directory whose settings are kept in git, but not for a submodule. */
+/** Whether an enclosing repository, such as one for dotfiles, ignores this one. */
 function isIgnoredByOuterRepository(repository: string): boolean {
   const outer = findRepository(toSimulatedPath(path.dirname(repository)));
   return outer !== undefined && standingOf(toSimulatedPath(repository), outer) === 'ignored';
@@ -23,6 +26,6 @@ function isIgnoredByOuterRepository(repository: string): boolean {
 
 /** Whether `file` is in the importer's repository or workspace, or in a dependency. True if there is no project. */
 export function isInSameProject(file: string, importer: string): boolean {
-  const root = findProjectRoot(importer);
+  const root = findProjectRoot(path.dirname(importer));
   return root === undefined || file.startsWith(root + path.sep) || file.split(path.sep).includes('node_modules');
 }
