@@ -32,10 +32,12 @@ describe('a run with processes', () => {
   });
 
   it('reports an error in a tick, even if the real process captures uncaught errors', async () => {
-    process.setUncaughtExceptionCaptureCallback(() => {});
+    const capture = vi.fn<(error: unknown) => void>();
+    process.setUncaughtExceptionCaptureCallback(capture);
     onTestFinished(() => process.setUncaughtExceptionCaptureCallback(null));
     const { report } = await runPrograms({ main: `process.nextTick(() => { throw new Error('boom'); })` });
     expect(report.violations[0]?.seen).toContain('Error: boom');
+    expect(capture).not.toHaveBeenCalled();
   });
 
   it('is identical with and without Immer in strict mode', async () => {
@@ -187,8 +189,10 @@ describe('an uncaught error', () => {
   it("can't come from a tick that an exit listener has queued, because only promise reactions still run", async () => {
     expect(
       await outputOf(`
+        import { PassThrough } from 'node:stream';
         process.on('exit', () => {
           process.nextTick(() => { throw new Error('boom'); });
+          new PassThrough().destroy(new Error('boom'));
           Promise.resolve().then(() => console.log('reaction'));
         });
       `),

@@ -184,6 +184,6 @@ export class ChildProcess extends EventEmitter {
 function announceEnd(child: Guest): void {
   const [, , stderr] = child.options.child!.stdio;
   if (child.uncaught !== undefined && stderr instanceof Pipe)
-    stderr.put(Buffer.from(`${inspect(child.uncaught.thrown)}\n`));
+    stderr.put(Buffer.from(`${inspect(child.uncaught.thrown, { customInspect: false })}\n`));
   child.listener.onEnd?.();
 }

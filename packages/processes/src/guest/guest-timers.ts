@@ -8,7 +8,7 @@
 import type { Micros, TimerId } from '@barksim/sim-core';
 import TinyQueue from 'tinyqueue';
 import { invalidType } from '../errors/argument-errors.ts';
-import { keepAsyncScope } from './async-scope.ts';
+import { AsyncScope } from './async-scope.ts';
 import type { Guest } from './guest.ts';
 import { MAX_HICCUP_MICROS, TURN_MICROS } from './jitter.ts';
 import { ProcessEnded } from './process-ended.ts';
@@ -37,6 +37,8 @@ export class Timeout {
   isOfSignal = false;
   /** The timer's callback, or null once the timer is cleared. */
   run: (() => void) | null;
+  /** Undefined once the timer has fired for the last time, unless it is refreshed. */
+  scope: AsyncScope | undefined = undefined;
   /** When the timer is due, or undefined if it isn't scheduled. */
   deadline: Deadline | undefined = undefined;
   /** Called when the program clears, refreshes, refs or unrefs the timer. */
@@ -98,10 +100,12 @@ export class Timeout {
 
 export class Immediate {
   run: (() => void) | null;
+  readonly #scope: AsyncScope | undefined;
   #isReferenced = true;
 
-  constructor(run: () => void) {
+  constructor(run: () => void, scope?: AsyncScope) {
     this.run = run;
+    this.#scope = scope;
   }
 
   hasRef(): boolean {
@@ -120,6 +124,7 @@ export class Immediate {
 
   [Symbol.dispose](): void {
     this.run = null;
+    this.#scope?.end();
   }
 }
 
@@ -160,8 +165,10 @@ export class GuestTimers {
       const text = `${delayMillis} does not fit into a 32-bit signed integer.\nTimeout duration was set to 1.`;
       this.#guest.process.emitWarning(text, 'TimeoutOverflowWarning');
     }
-    const inScope = keepAsyncScope(this.#guest, 'Timeout');
-    const run = (): void => inScope(callback, timer, args);
+    const run = (): void => {
+      timer.scope!.call(callback, timer, args);
+      if (!isInterval && timer.deadline === undefined) this.#endScope(timer);
+    };
     const timer: Timeout = new Timeout(this, run, Number(delayMillis), isInterval);
     timer.onChange = this.#guest.listener.onTimerSet?.(timer);
     this.arm(timer);
@@ -171,17 +178,23 @@ export class GuestTimers {
   setImmediate(callback: unknown, args: readonly unknown[]): Immediate {
     if (this.#guest.isDead) throw new ProcessEnded();
     if (typeof callback !== 'function') throw invalidType('callback', 'of type function', callback);
-    const inScope = keepAsyncScope(this.#guest, 'Immediate');
-    const immediate: Immediate = new Immediate(() => inScope(callback, immediate, args));
+    const scope = new AsyncScope(this.#guest, 'Immediate');
+    const immediate: Immediate = new Immediate(() => scope.callOnce(callback, immediate, args), scope);
+    this.#addImmediate(immediate);
+    return immediate;
+  }
+
+  /** By default, adds an empty immediate that only makes the next check phase run. */
+  #addImmediate(immediate = new Immediate(() => {})): void {
     this.#immediates.push(immediate);
     if (this.#immediates.length === 1) this.#scheduleCheck();
-    return immediate;
   }
 
   /** Schedules an immediate as Node's native code would: ahead of the program's, and with no ticks in between. */
   setNativeImmediate(callback: () => void): void {
+    if (this.#guest.isDead) throw new ProcessEnded();
     this.#nativeImmediates.push(callback);
-    this.setImmediate(() => {}, []);
+    this.#addImmediate();
   }
 
   #runNativeImmediates(): void {
@@ -202,6 +215,7 @@ export class GuestTimers {
 
   arm(timer: Timeout): void {
     this.#disarm(timer);
+    timer.scope ??= new AsyncScope(this.#guest, 'Timeout');
     this.#lastOrder += 1;
     const wantedMicros = this.#nowMicros + timer.delayMicros;
     const deadline = { atMicros: this.#guest.jitter.tickOf(wantedMicros), wantedMicros, order: this.#lastOrder, timer };
@@ -218,6 +232,11 @@ export class GuestTimers {
     if (timer.hasRef()) this.#referencedCount -= 1;
   }
 
+  #endScope(timer: Timeout): void {
+    timer.scope?.end();
+    timer.scope = undefined;
+  }
+
   #armHost({ atMicros, wantedMicros }: Deadline): void {
     this.#hostDeadlineMicros = atMicros;
     const delay = Math.max(0, this.#guest.jitter.wakeUpMicros(wantedMicros) - this.#guest.clock.eventMicros);
@@ -228,15 +247,13 @@ export class GuestTimers {
 
   /** Clears a timer, an immediate, or the timer with this id. Ignores everything else, like Node.js. */
   clear(timer: unknown): void {
-    if (timer instanceof Immediate) {
-      timer.run = null;
-      return;
-    }
+    if (timer instanceof Immediate) return timer[Symbol.dispose]();
     const timeout = timer instanceof Timeout ? timer : this.#byId.get(Number(timer));
     if (timeout === undefined) return;
     timeout.onChange?.();
     timeout.run = null;
     this.#disarm(timeout);
+    this.#endScope(timeout);
     this.#guest.listener.onTimerCleared?.(timeout);
   }
 
@@ -303,7 +320,7 @@ export class GuestTimers {
     this.#phase = 'check';
     this.#isTurnSlow = false;
     // Any native immediates scheduled from `nextTick` callbacks have to wait for the next turn.
-    if (this.#nativeImmediates.length > 0 && !this.#guest.isDead) this.setImmediate(() => {}, []);
+    if (this.#nativeImmediates.length > 0 && !this.#guest.isDead) this.#addImmediate();
     for (const immediate of due) if (immediate.run !== null) this.#guest.enter(immediate.run);
   }
 

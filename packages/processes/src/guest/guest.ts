@@ -146,7 +146,7 @@ export class Guest {
   waitsFor: string | undefined = undefined;
   /** Whether the process exited because its event loop was empty, rather than through `process.exit`. */
   hasRunOutOfWork = false;
-  /** Whether the `exit` listeners have started to run. */
+  /** Once set, ticks are dropped and `process.exit` skips the listeners. A canceled exit leaves it set. */
   isExiting = false;
   /** Set while the `exit` listeners are waiting for promise reactions to finish. */
   #isExitPostponed = false;
@@ -270,7 +270,7 @@ export class Guest {
         return;
       } catch (error) {
         this.fail(error, 'uncaughtException');
-        resetAsyncScopes(new ProcessEnded());
+        resetAsyncScopes();
       }
     }
   }
@@ -304,21 +304,26 @@ export class Guest {
     if (!this.isDead && !(error instanceof ProcessEnded)) this.#endWithError(1, error, 'uncaught');
   }
 
+  /** Whether errors go to a parent, which decides whether to print them. */
+  get #reportsToParent(): boolean {
+    return this.mainThread !== this || this.options.child?.stdio[2] !== undefined;
+  }
+
   #endWithError(code: number, thrown: unknown, origin: string): void {
     const { summary, place, ...errors } = this.#readThrown(thrown);
     const text = `${origin} ${stripVTControlCharacters(summary)}`;
     const description = textAt(text, place);
-    // The parent decides whether to print the error.
-    const isDetail = this.mainThread !== this || this.options.child?.stdio[2] !== undefined;
+    const isDetail = this.#reportsToParent;
     this.noteAt(() => ({ text, place, problem: description }), isDetail);
     if (!isDetail && !this.isDead) this.listener.onUncaughtPrinted?.(description);
     this.uncaught ??= { ...errors, description, place };
+    const keepsExitCode = this.isExiting && code !== FAILED_HANDLER;
     // As in Node.js, `exit` listeners are skipped if the `uncaughtException` listener itself threw.
     if (code === FAILED_HANDLER) this.isExiting = true;
-    this.end(code);
+    this.end(keepsExitCode ? (this.process.exitCode ?? code) : code);
   }
 
-  /** A getter or a proxy can throw while it's being read. Such a value is replaced, so that nobody reads it again. */
+  /** A getter or a proxy can throw while it's being read. Such a value is replaced with an ordinary error. */
   #readThrown(thrown: unknown) {
     try {
       if (!(thrown instanceof Error)) return { error: thrown, thrown, summary: inspect(thrown), place: undefined };
@@ -333,8 +338,8 @@ export class Guest {
 
   /**
    * Runs the `exit` listeners and ends the process. If a listener calls this, the remaining ones are skipped. As in
-   * Node.js, a listener's error cancels an exit by the program, and is thrown to the caller, unless the program has
-   * worker threads.
+   * Node.js, a listener's error cancels an exit by the program, and is thrown to the caller. We can't do that for a
+   * program with worker threads, because its listeners run later.
    */
   end(code: number | undefined, by: 'program' | 'runtime' = 'runtime'): void {
     if (this.isDead) return;
@@ -375,7 +380,7 @@ export class Guest {
    */
   endTerminated(): void {
     this.exitCode ??= 137;
-    do resetAsyncScopes(new ProcessEnded());
+    do resetAsyncScopes();
     while (!endsSoon(() => this.#drain()));
   }
 
@@ -401,12 +406,17 @@ export class Guest {
     this.enter(() => this.process.emit('beforeExit', this.process.exitCode ?? 0));
     if (this.#hasWork()) return;
     this.hasRunOutOfWork = true;
-    if (this.isLoading) this.note(() => 'Warning: the program is stuck on a top-level await that can never settle');
-    if (this.isLoading) this.process.exitCode ??= UNSETTLED_AWAIT;
+    if (this.isLoading) {
+      this.note(
+        () => 'Warning: the program is stuck on a top-level await that can never settle',
+        this.#reportsToParent,
+      );
+      this.process.exitCode ??= UNSETTLED_AWAIT;
+    }
     // Unlike `process.exit`, this always emits `exit`, and still runs the promise reactions that its listeners queue.
     this.isExiting = true;
     this.enter(() => this.process.emit('exit', this.process.exitCode ?? 0));
-    this.enter(() => this.end(undefined));
+    this.enter(() => this.end(this.isLoading ? this.process.exitCode || UNSETTLED_AWAIT : undefined));
   }
 
   randomUint32(): number {

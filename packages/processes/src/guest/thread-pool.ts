@@ -1,6 +1,6 @@
 /** Node's thread pool, in virtual time. */
 import type { Typed } from '@barksim/sim-core';
-import { keepAsyncScope } from './async-scope.ts';
+import { AsyncScope } from './async-scope.ts';
 import type { Guest } from './guest.ts';
 
 const THREADS = 4;
@@ -54,6 +54,6 @@ export class ThreadPool {
 
 /** Completes a job that Node.js would send to the real thread pool. The caller has already done the work. */
 export function callBackLater(guest: Guest, complete: () => void): void {
-  const inScope = keepAsyncScope(guest, 'WORK');
-  guest.threadPool.call(() => inScope(complete, undefined, []));
+  const scope = new AsyncScope(guest, 'WORK');
+  guest.threadPool.call(() => scope.callOnce(complete));
 }

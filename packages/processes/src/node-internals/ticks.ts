@@ -3,19 +3,29 @@
  */
 import process from 'node:process';
 import { runInNewContext } from 'node:vm';
+import { findInLoader } from './loader-variables.ts';
 import { required } from './private-parts.ts';
 
 /**
  * Drains the tick and promise reaction queues, and reports unhandled rejections. Assumes that an error thrown in a tick
  * propagates out of this call, and that no reactions run if the caller is itself inside a reaction.
  */
-export const runTicksAndReactions: () => void = takeMethod('_tickCallback');
+export const runTicksAndReactions: () => void = required(
+  'process._tickCallback',
+  Reflect.get(process, '_tickCallback'),
+).bind(process);
 
 /**
- * Resets Node's stack of async ids, which no public function does. Without the reset, Node.js aborts after an error in
- * a tick. This also emits `uncaughtException` on the real process, so pass an error that the realm's listener ignores.
+ * Leaves the async scopes that an error in a tick has interrupted, which no public function does. Node.js aborts if any
+ * are left over. Assumes that `process._fatalException` still takes the same steps after a handled error.
  */
-export const resetAsyncScopes: (ignored: unknown) => void = takeMethod('_fatalException');
+export function resetAsyncScopes(): void {
+  const ids = findInLoader('requireBuiltin')('internal/async_hooks');
+  ids.clearDefaultTriggerAsyncId();
+  while (ids.afterHooksExist() && ids.executionAsyncId() !== 0 && ids.hasAsyncIdStack())
+    ids.emitAfter(ids.executionAsyncId());
+  ids.clearAsyncIdStack();
+}
 
 /** How long queued `nextTick` and promise callbacks can run, in real time, before they are assumed to hang. */
 const DRAIN_MILLIS = 500;
@@ -32,11 +42,6 @@ export function endsSoon(drain: () => void): boolean {
     if ((error as NodeJS.ErrnoException).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
     return false;
   }
-}
-
-/** Captures a method of `process` before a run can replace or patch that object. */
-function takeMethod(name: string): any {
-  return required(`process.${name}`, Reflect.get(process, name)).bind(process);
 }
 
 /** Whether `file` is Node's writable stream implementation. Assumes that the module keeps its name. */

@@ -14,6 +14,7 @@ import zlib from 'node:zlib';
 import type { Realm } from '@barksim/sim-core';
 import { denySharedFunctions } from '../bindings/classified-bindings.ts';
 import { GZIP_WITH_OPTIONS, SIMULATED_COMPRESSORS } from '../bindings/compression.ts';
+import { destroyQueueReplacement } from '../bindings/destroy-hooks.ts';
 import { activeChannelPrototype, SIMULATED_SUBSCRIPTIONS } from '../bindings/diagnostics-channel.ts';
 import { fileBinding, SIMULATED_FILE_CALLS } from '../bindings/fs/file-binding.ts';
 import { SIMULATED_FILE_JOBS } from '../bindings/fs/file-jobs.ts';
@@ -82,6 +83,13 @@ function cwd(): string {
   return findCurrentGuest()?.workingDirectory ?? WORKING_DIRECTORY;
 }
 
+const realNextTick = process.nextTick;
+
+/** Replaces the real `process.nextTick`, which Node's streams call. A process that is exiting gets no more ticks. */
+function nextTick(callback: Function, ...args: unknown[]): void {
+  if (findCurrentGuest()?.isExiting !== true) realNextTick(callback, ...args);
+}
+
 function emitWarning(...args: Parameters<Guest['process']['emitWarning']>): void {
   currentGuest().process.emitWarning(...args);
 }
@@ -99,7 +107,7 @@ const REPLACEMENTS: readonly (readonly [owner: object, values: Readonly<Record<s
   [Blob.prototype, { stream: streamBlob }],
   [AbortSignal, { any: combineSignals, timeout: abortAfter }],
   [webcrypto, { getRandomValues: fillWithRandomBytes, randomUUID: drawUuid }],
-  [process, { cwd, emitWarning }],
+  [process, { cwd, emitWarning, nextTick }],
   [fileBinding, SIMULATED_FILE_CALLS],
   ...SIMULATED_FILE_JOBS,
   [watchPrototype, SIMULATED_WATCH],
@@ -125,7 +133,12 @@ const LANGUAGE_CLOCKS = languageClocks(globalThis);
 const FIXED_REPLACEMENTS = REPLACEMENTS.flatMap(([owner, members]) => valueProperties(owner, members));
 
 export function collectReplacements(): Property[] {
-  const values = [privateKeyReplacement(), ...languageReplacements(globalThis), ...denySharedFunctions()];
+  const values = [
+    privateKeyReplacement(),
+    destroyQueueReplacement(),
+    ...languageReplacements(globalThis),
+    ...denySharedFunctions(),
+  ];
   return [
     ...FIXED_REPLACEMENTS,
     ...values.flatMap(([owner, members]) => valueProperties(owner, members)),

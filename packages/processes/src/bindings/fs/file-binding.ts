@@ -7,7 +7,7 @@
  * asynchronous ones. `system-calls.ts` also depends on their signatures.
  */
 import { notSimulated } from '../../errors/not-simulated.ts';
-import { keepAsyncScope } from '../../guest/async-scope.ts';
+import { AsyncScope } from '../../guest/async-scope.ts';
 import { findCurrentGuest, isProgramRunning } from '../../guest/current-guest.ts';
 import type { Guest } from '../../guest/guest.ts';
 import { ProcessEnded } from '../../guest/process-ended.ts';
@@ -138,8 +138,10 @@ function simulate(name: string): Call {
       startCall(guest, sync, (error) => error !== null && callBack(error));
     };
     if (request === kUsePromises) return toPromise(start);
-    const inScope = keepAsyncScope(guest, 'FSREQCALLBACK');
-    start((error, result) => inScope(request.oncomplete, request, result === undefined ? [error] : [error, result]));
+    const scope = new AsyncScope(guest, 'FSREQCALLBACK');
+    start((error, result) =>
+      scope.callOnce(request.oncomplete, request, result === undefined ? [error] : [error, result]),
+    );
     return undefined;
   };
 }

@@ -71,7 +71,6 @@ export function createProcess(guest: Guest): GuestProcess {
     openStdin: (): Readable => guest.process.stdin.resume(),
     _rawDebug: (...values: unknown[]) => writeOutput(guest, 2, `${format(...values)}\n`, guest.mainThread),
     nextTick(callback: () => void, ...args: []) {
-      if (guest.isExiting) return;
       guest.busyLoops.countTurn('ticks');
       process.nextTick(callback, ...args);
     },
