@@ -120,7 +120,7 @@ describe('merged shards', () => {
 
   it.for([
     ['2026', undefined],
-    ['2028', [expect.stringContaining('another version of $YEAR')]],
+    ['2028', [expect.stringContaining('different values of $YEAR')]],
   ] as const)('only ignore an interrupted attempt with other variables if it is older: %s', async ([year, missing]) => {
     await runShard({ number: 1, count: 1, options: {}, year, stopsAfter: 1 });
     await runShard({ number: 1, count: 1, options: {} });

@@ -18,20 +18,25 @@ const STARTERS = new Set(['node:child_process', 'node:diagnostics_channel']);
  */
 export async function recordVariables<Result>(load: () => Promise<Result>): Promise<[Result, ShardVariables]> {
   const { env } = process;
-  const initial = { ...env };
+  const present = Object.keys(env).sort();
   const used: Record<string, string> = {};
   const named = new Set<string>();
+  // A value that the user's code assigns, such as a temporary directory, is no more an input than a local variable is.
+  const assigned = new Set<string | symbol>();
+  const hashInputs = (): Record<string, string> =>
+    Object.fromEntries(
+      Object.keys(env).flatMap((name) => (assigned.has(name) ? [] : [[name, hashBriefly(env[name])]])),
+    );
   // Once the user's own code has listed the variables, a read may be part of a loop over all of them.
   let isListedByUser = false;
   // A later copy happens during a run, where hashing isn't allowed.
   let afterLoading: Record<string, string> | undefined;
   const trapName = (trap: 'get' | 'has' | 'getOwnPropertyDescriptor') => (_env: unknown, name: string | symbol) => {
-    if (afterLoading === undefined && typeof name === 'string') {
+    if (afterLoading === undefined && typeof name === 'string' && !assigned.has(name)) {
       const reader = findReader();
       const isListing = trap === 'getOwnPropertyDescriptor';
       if (isListing ? listsForUser(reader) : reader !== 'runtime') used[name] ??= hashBriefly(env[name]);
-      // A value that the scenario has set, such as a temporary directory, may differ on purpose.
-      if (reader === 'user' && !isListedByUser && env[name] === initial[name]) named.add(name);
+      if (reader === 'user' && !isListedByUser) named.add(name);
     }
     return Reflect[trap](env, name);
   };
@@ -39,32 +44,32 @@ export async function recordVariables<Result>(load: () => Promise<Result>): Prom
     get: trapName('get'),
     has: trapName('has'),
     getOwnPropertyDescriptor: trapName('getOwnPropertyDescriptor'),
-    set: (_env, name, value) => Reflect.set(env, name, value),
+    set(_env, name, value) {
+      if (afterLoading === undefined && findReader() === 'user') assigned.add(name);
+      else assigned.delete(name);
+      return Reflect.set(env, name, value);
+    },
     ownKeys() {
       const reader = afterLoading === undefined ? findReader() : 'user';
-      if (listsForUser(reader)) Object.assign(used, afterLoading ?? hashVariables(env));
+      if (listsForUser(reader)) Object.assign(used, afterLoading ?? hashInputs());
       isListedByUser ||= reader === 'user';
       return Reflect.ownKeys(env);
     },
   });
   // A thread's copy is made by native code, which bypasses the proxy.
   const onThread = (): void => {
-    if (listsForUser(findReader())) Object.assign(used, hashVariables(env));
+    if (findReader() !== 'runtime') Object.assign(used, hashInputs());
   };
   subscribe('worker_threads', onThread);
   syncBuiltinESMExports();
   try {
-    return [await load(), { present: Object.keys(initial).sort(), used, named: [...named] }];
+    return [await load(), { present, used, named: [...named] }];
   } finally {
-    afterLoading = hashVariables(env);
+    afterLoading = hashInputs();
     process.env = env;
     unsubscribe('worker_threads', onThread);
     syncBuiltinESMExports();
   }
-}
-
-function hashVariables(env: NodeJS.ProcessEnv): Record<string, string> {
-  return Object.fromEntries(Object.entries(env).map(([name, value]) => [name, hashBriefly(value)]));
 }
 
 /** Such a short hash shows a change, but doesn't give away a password, unless that is as short as a PIN. */

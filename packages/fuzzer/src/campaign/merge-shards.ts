@@ -20,6 +20,7 @@ import {
 import { readOutDirectories } from './out-directories.ts';
 import {
   byProgress,
+  byStart,
   isFinished,
   listChanges,
   type CampaignIdentity,
@@ -79,10 +80,6 @@ export function mergeShards(directories: readonly string[]): MergedShards {
   );
   const result = { ...sum, failures: withFirstStories(sum.failures), ...(missing.length > 0 && { missing }) };
   return { campaigns, result, files };
-}
-
-function byStart(left: Attempt, right: Attempt): number {
-  return Date.parse(left.startedAt) - Date.parse(right.startedAt);
 }
 
 /** Prefers the commit, because build output can differ between machines. */
@@ -196,8 +193,10 @@ function mergeCampaign(all: readonly Attempt[], isOneOfMany: boolean, missing: s
   const shards = Array.from(byNumber.values(), (group) => chooseAttempt(group, missing)).sort(
     (left, right) => left.shard.number - right.shard.number,
   );
-  const change = describeChange(shards, ({ mayBeIncidental }) => !mayBeIncidental);
-  if (change !== undefined) missing.push(change);
+  const conflict = describeDifferences(shards, ({ mayBeIncidental }) => !mayBeIncidental);
+  if (conflict !== undefined) missing.push(`${conflict}; delete the outdated results, and run those shards again`);
+  const incidental = describeDifferences(shards, ({ mayBeIncidental }) => mayBeIncidental);
+  const warning = incidental && `${incidental}. If that affects the scenario, make the shards match and run them again`;
   const { count } = first.shard;
   const where = isOneOfMany ? ` (seeds ${identity.seeds}, code ${version.slice(0, 10)})` : '';
   const absent = Array.from({ length: count }, (_, index) => index + 1).filter((number) => !byNumber.has(number));
@@ -223,7 +222,7 @@ function mergeCampaign(all: readonly Attempt[], isOneOfMany: boolean, missing: s
     settings,
     workers,
     result,
-    warning: describeChange(shards, ({ mayBeIncidental }) => mayBeIncidental),
+    warning,
   };
 }
 
@@ -245,38 +244,43 @@ function chooseAttempt(attempts: readonly Attempt[], missing: string[]): Attempt
   const sorted = attempts.toSorted(byProgress);
   const finished = sorted.findLast(isFinished);
   const chosen = sorted.findLast((each) => !isFinished(each) && !replaces(finished, each)) ?? finished!;
-  const other = sorted.find((each) => each.code !== chosen.code || isRival(each, chosen));
+  const other = sorted.find((each) => each.code !== chosen.code || listConflicts(each, chosen).length > 0);
   if (other !== undefined) {
-    const [change] = listChanges(other, chosen);
-    const difference = change === undefined ? 'different code' : `another version of ${change.name}`;
+    const difference = describeChanges(listConflicts(other, chosen)) || 'different code';
     missing.push(`${chosen.file} and ${other.file} are the same shard with ${difference}; delete one`);
   }
   return chosen;
 }
 
-/** Whether `other` used other files or variables, and isn't just an interrupted attempt on an earlier machine. */
-function isRival(other: Attempt, chosen: Attempt): boolean {
+/** Lists the files and variables that make two attempts incompatible. An abandoned one may be from another machine. */
+function listConflicts(other: Attempt, chosen: Attempt): Change[] {
   const isAbandoned = !isFinished(other) && byStart(other, chosen) < 0;
-  return listChanges(other, chosen).some(({ mayBeIncidental }) => !(isAbandoned && mayBeIncidental));
+  return listChanges(other, chosen).filter(({ mayBeIncidental }) => !(isAbandoned && mayBeIncidental));
 }
 
-/** Describes the first two shards that differ in a way that `isWanted` accepts. */
-function describeChange(shards: readonly Attempt[], isWanted: (change: Change) => boolean): string | undefined {
-  for (const [at, one] of shards.entries()) {
-    for (const other of shards.slice(at + 1)) {
-      const names = listChanges(one, other)
-        .filter(isWanted)
-        .map(({ name }) => name);
-      if (names.length === 0) continue;
-      const file = names.find((name) => !name.startsWith('$'));
-      const difference =
-        file === undefined
-          ? `values of ${names.sort().join(', ')}. If they affect the scenario, give every shard the same values`
-          : `versions of ${file}. If one of them is outdated, delete it and run its shard again`;
-      return `${one.file} and ${other.file} used different ${difference}`;
-    }
-  }
-  return undefined;
+/** Describes the differences between shards that `isWanted` accepts, with two of the shards as an example. */
+function describeDifferences(shards: readonly Attempt[], isWanted: (change: Change) => boolean): string | undefined {
+  const differing = shards
+    .flatMap((one, at) => shards.slice(at + 1).map((other) => [one, other] as const))
+    .map(([one, other]) => ({ one, other, changes: listChanges(one, other).filter(isWanted) }))
+    .filter(({ changes }) => changes.length > 0);
+  const [first] = differing;
+  if (first === undefined) return undefined;
+  const subject = `${first.one.file} and ${first.other.file}`;
+  const changes = describeChanges(differing.flatMap((pair) => pair.changes));
+  return `${shards.length === 2 ? subject : `the shards, such as ${subject},`} used ${changes}`;
+}
+
+/** Names every variable, but only the first file, because a single build can change thousands. */
+function describeChanges(changes: readonly Change[]): string {
+  const names = [...new Set(changes.map(({ name }) => name))];
+  const file = names.find((name) => !name.startsWith('$'));
+  const variables = names.filter((name) => name.startsWith('$')).sort();
+  const parts = [
+    ...(file === undefined ? [] : [`different versions of ${file}`]),
+    ...(variables.length === 0 ? [] : [`different values of ${variables.join(', ')}`]),
+  ];
+  return parts.join(' and ');
 }
 
 /** An attempt that ran out of time only replaces one with a larger budget if it ran longer, as after resuming it. */

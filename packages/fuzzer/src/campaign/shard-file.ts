@@ -285,9 +285,11 @@ function readAttempts(
   return [...readEach(files, readShardFile, onUnreadable).values()];
 }
 
-/** Returns a file or variable that has changed since an attempt with the same code and options. */
+/** Returns a file or variable that has changed since the latest attempt with the same code and options. */
 export function findChange(directory: string, identity: ShardIdentity): Change | undefined {
-  return readAttempts(directory, identity, () => {}).flatMap((attempt) => listChanges(attempt, identity))[0];
+  const attempts = readAttempts(directory, identity, () => {});
+  const latest = attempts.sort(byStart).at(-1);
+  return latest && listChanges(latest, identity)[0];
 }
 
 /** Returns the readable attempt to resume. Throws InputFileError if the first seed ran differently. */
@@ -313,6 +315,10 @@ function haveDifferentRuns(one: CampaignIdentity, other: CampaignIdentity): bool
 
 export function isFinished({ result }: Checkpoint): boolean {
   return result.endedBy !== 'interrupted';
+}
+
+export function byStart(left: ShardResult, right: ShardResult): number {
+  return Date.parse(left.startedAt) - Date.parse(right.startedAt);
 }
 
 /** Compares two attempts at the same shard. The one that got further comes last. */

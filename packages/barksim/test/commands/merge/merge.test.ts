@@ -114,7 +114,9 @@ it.for([
     expect((await barksim(command)).stderr).toContain(`starts over, because ${difference} has changed`);
     expect((await barksim(command)).stderr).toContain('resuming');
     const { stdout } = await barksim(['merge', 'a']);
-    expect(stdout.replaceAll(/\s+/g, ' ')).toContain(`the same shard with another version of ${difference};`);
+    expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(
+      new RegExp(`the same shard with different \\w+ of ${RegExp.escape(difference)};`),
+    );
   },
 );
 
@@ -145,10 +147,15 @@ it.for([
     "execSync('exit'); process.env.MODE",
     { status: 2, stdout: expect.stringMatching(/values\s+of\s+\$MODE/) },
   ],
-  ['passes', 'process.env.OWN = String(process.pid); process.env.OWN', { status: 0 }],
+  ['passes', 'process.env.OWN = String(process.pid); process.env.OWN', { status: 0, stderr: '' }],
+  [
+    "doesn't pass",
+    'fs.writeFileSync("env.log", `LOADED=${process.pid}`); process.loadEnvFile("env.log"); process.env.LOADED',
+    { status: 2, stdout: expect.stringMatching(/values\s+of\s+\$LOADED/) },
+  ],
   ['warns', '({ ...process.env })', { status: 0, stderr: expect.stringContaining('values of $JOB, $MODE.') }],
 ] as const)('%s if shards had different values for %s', SLOW, async ([, read, expected]) => {
-  writeProject({ 'more.sim.mjs': `import { execSync } from 'node:child_process'; ${read};` });
+  writeProject({ 'more.sim.mjs': `import { execSync } from 'node:child_process'; import fs from 'node:fs'; ${read};` });
   for (const MODE of ['1', '2'])
     await spawnBarksim(['fuzz', 'ticks', '--seeds', '2', '--shard', `${MODE}/2`, '--out', 'a'], {
       env: { JOB: MODE, MODE },
