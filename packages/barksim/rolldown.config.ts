@@ -56,6 +56,12 @@ const COMMAND_LINE = /[/\\]barksim[/\\](src|dist)[/\\]main\./;
 const V8_FLAGS = '--invocation-count-for-maglev=2000 --invocation-count-for-turbofan=30000 --min-semi-space-size=32';
 const TUNE_V8 = `process.getBuiltinModule('node:v8').setFlagsFromString('${V8_FLAGS}');`;
 
+/** barksim's modules read the working directory as they load, so the CLI has to check it before importing them. */
+const CHECK_DIRECTORY = `try { process.cwd(); } catch {
+  console.error('barksim: the current directory no longer exists. Change to your project, and run the command again');
+  process.exit(2);
+}`;
+
 const traceablePrograms: Plugin = {
   name: 'traceable-programs',
   resolveId: { filter: TRACEABLE_IDS, handler: (id) => id },
@@ -67,7 +73,7 @@ const traceablePrograms: Plugin = {
         '#!/usr/bin/env node',
         'process.setSourceMapsEnabled(true);',
         ...(RUNS_CAMPAIGNS.test(id) ? ["process.getBuiltinModule('node:module').enableCompileCache();"] : []),
-        ...(COMMAND_LINE.test(id) ? [TUNE_V8] : []),
+        ...(COMMAND_LINE.test(id) ? [CHECK_DIRECTORY, TUNE_V8] : []),
         `const program = await import(${JSON.stringify(`./${path.basename(id, TRACEABLE)}`)});`,
         'export default program.default;',
       ].join('\n');

@@ -323,7 +323,7 @@ describe('a campaign', () => {
   it('throws if a worker cannot find the scenario', SLOW, async () => {
     const options = { scenario: { ...tokenRing, name: 'test/unknown' }, seeds: firstSeeds(5), workers: workers(1)! };
     await expect(runCampaign(options)).rejects.toThrow(
-      /a worker failed on seeds no-faults to no-faults: .*has no scenario test\/unknown/,
+      /has no scenario test\/unknown.*Every worker thread loads the scenario again/,
     );
   });
 });

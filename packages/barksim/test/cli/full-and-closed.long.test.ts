@@ -33,6 +33,13 @@ describe.skipIf(process.platform !== 'linux')('running out of space on standard 
   });
 });
 
+it.skipIf(process.platform === 'win32')('a deleted working directory is a usage error', () => {
+  expect(inShell('mkdir gone; cd gone; rmdir ../gone; $BARKSIM list')).toMatchObject({
+    status: 2,
+    stderr: expect.stringMatching(/^barksim: the current directory no longer exists.*\n$/),
+  });
+});
+
 describe.skipIf(process.platform === 'win32')('a reader that stops early', () => {
   it('causes exit status 3 without a message', () => {
     // The output is larger than the buffer of a pipe, so it doesn't matter how soon the reader starts.

@@ -11,7 +11,14 @@
  * budget or an interruption only affects which seeds run. The same order lets a campaign resume from a checkpoint.
  */
 import { performance } from 'node:perf_hooks';
-import { callFromEventLoop, NO_FAULTS, NOTHING_TESTED, type NamedGroup, type RunReport } from '@barksim/sim-core';
+import {
+  callFromEventLoop,
+  NO_FAULTS,
+  NOTHING_TESTED,
+  ScenarioError,
+  type NamedGroup,
+  type RunReport,
+} from '@barksim/sim-core';
 import { rejectBrokenSeed } from '../seeds/broken-seed.ts';
 import type { ColdRun } from '../seeds/cold-run.ts';
 import { withCampaignGaps } from './campaign-gaps.ts';
@@ -269,7 +276,7 @@ class Campaign {
     } catch (error) {
       const isStillNeeded = more?.examines !== undefined && !this.#isOver;
       if (this.#endedBy !== undefined && !isStillNeeded) return undefined;
-      if (error instanceof StartError) throw error;
+      if (error instanceof StartError || error instanceof ScenarioError) throw error;
       const reason = error instanceof Error ? error.message : String(error);
       throw new Error(`a worker failed on seeds ${seeds[0]} to ${seeds.at(-1)}: ${reason}`, { cause: error });
     }

@@ -1,4 +1,5 @@
 /** Detects worker threads that get stuck before a task's first run. After that, `seed-watch.ts` takes over. */
+import { ScenarioError } from '@barksim/sim-core';
 
 /** A worker always gets this long to start, however short the time limit per seed, since the machine may be busy. */
 const MIN_START_MILLIS = 30_000;
@@ -52,7 +53,8 @@ export class StartWatch {
   }
 
   /**
-   * Calls `run` with shared memory for the task to report its phase in. Rejects with StartError if a phase times out.
+   * Calls `run` with shared memory for the task to report its phase in. Rejects with StartError if a phase times out,
+   * and with ScenarioError if the scenario fails to load.
    */
   watch<Result>(run: (shared: SharedPhase) => Promise<Result>): Promise<Result> {
     const shared: SharedPhase = new Int32Array(new SharedArrayBuffer(4));
@@ -70,7 +72,12 @@ export class StartWatch {
         if (waitedMillis >= PHASES[phase].timeoutFactor * this.#limitMillis) reject(startError(phase, waitedMillis));
       }, CHECK_MILLIS);
     });
-    return Promise.race([run(shared), stuck]).finally(() => {
+    const running = run(shared).catch((error: unknown) => {
+      if (phaseOf(shared) !== 'loading' || !(error instanceof Error)) throw error;
+      const advice = 'Every worker thread loads the scenario again, so it has to work there too';
+      throw new ScenarioError(`${error.message}. ${advice}`, undefined);
+    });
+    return Promise.race([running, stuck]).finally(() => {
       clearInterval(timer);
       this.#tasks.delete(shared);
     });
