@@ -80,7 +80,9 @@ export class Timeout {
 
   refresh(): this {
     this.onChange?.();
-    if (this.run !== null) this.#timers.arm(this);
+    if (this.run === null) return this;
+    this.#timers.beginScope(this);
+    this.#timers.arm(this);
     return this;
   }
 
@@ -170,6 +172,7 @@ export class GuestTimers {
       if (!isInterval && timer.deadline === undefined) this.#endScope(timer);
     };
     const timer: Timeout = new Timeout(this, run, Number(delayMillis), isInterval);
+    this.beginScope(timer);
     timer.onChange = this.#guest.listener.onTimerSet?.(timer);
     this.arm(timer);
     return timer;
@@ -215,7 +218,6 @@ export class GuestTimers {
 
   arm(timer: Timeout): void {
     this.#disarm(timer);
-    timer.scope ??= new AsyncScope(this.#guest, 'Timeout');
     this.#lastOrder += 1;
     const wantedMicros = this.#nowMicros + timer.delayMicros;
     const deadline = { atMicros: this.#guest.jitter.tickOf(wantedMicros), wantedMicros, order: this.#lastOrder, timer };
@@ -230,6 +232,11 @@ export class GuestTimers {
     if (timer.deadline === undefined) return;
     timer.deadline = undefined;
     if (timer.hasRef()) this.#referencedCount -= 1;
+  }
+
+  /** Captures the current async context for the timer's callback, unless the timer is still pending or running. */
+  beginScope(timer: Timeout): void {
+    timer.scope ??= new AsyncScope(this.#guest, 'Timeout');
   }
 
   #endScope(timer: Timeout): void {
