@@ -135,6 +135,7 @@ export class GuestTimers {
   readonly #deadlines = new TinyQueue<Deadline>([], byDueTime);
   #immediates: Immediate[] = [];
   readonly #nativeImmediates: (() => void)[] = [];
+  readonly #wakeUpCallbacks: (() => void)[] = [];
   /** The event loop phase that ran last, or `start` before the loop's first iteration. */
   #phase: 'start' | 'timers' | 'poll' | 'check' = 'start';
   /** Whether pending immediates are being delayed by a slow turn of the event loop. */
@@ -198,6 +199,19 @@ export class GuestTimers {
     if (this.#guest.isDead) throw new ProcessEnded();
     this.#nativeImmediates.push(callback);
     this.#addImmediate();
+  }
+
+  /** Schedules a callback that doesn't wake the process or keep it running. It waits for the next call of `wakeUp`. */
+  runOnWakeUp(callback: () => void): void {
+    this.#wakeUpCallbacks.push(callback);
+  }
+
+  /** Call this at the start of each event, and before `beforeExit`. */
+  wakeUp(): void {
+    if (this.#wakeUpCallbacks.length === 0) return;
+    this.#guest.enter(() => {
+      while (this.#wakeUpCallbacks.length > 0) this.#wakeUpCallbacks.shift()!();
+    });
   }
 
   #runNativeImmediates(): void {

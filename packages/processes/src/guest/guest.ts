@@ -217,6 +217,7 @@ export class Guest {
     if (this.blocking.isBlocked) return this.blocking.park(body);
     try {
       if (!this.isDead) this.stalls.release();
+      if (!this.isDead) this.timers.wakeUp();
       if (!this.isDead) body();
       if (!this.isDead) this.listener.beforeEffect?.();
       if (!this.isDead) this.stalls.endEvent();
@@ -320,7 +321,7 @@ export class Guest {
     const keepsExitCode = this.isExiting && code !== FAILED_HANDLER;
     // As in Node.js, `exit` listeners are skipped if the `uncaughtException` listener itself threw.
     if (code === FAILED_HANDLER) this.isExiting = true;
-    this.end(keepsExitCode ? (this.process.exitCode ?? code) : code);
+    this.end(keepsExitCode ? (this.process.exitCode ?? (this.mainThread === this ? 1 : 0)) : code);
   }
 
   /** A getter or a proxy can throw while it's being read. Such a value is replaced with an ordinary error. */
@@ -403,6 +404,7 @@ export class Guest {
 
   /** Emits `beforeExit` once the event loop is empty, and exits unless that schedules more work. */
   #endIdle(): void {
+    this.timers.wakeUp();
     this.enter(() => this.process.emit('beforeExit', this.process.exitCode ?? 0));
     if (this.#hasWork()) return;
     this.hasRunOutOfWork = true;
@@ -411,12 +413,12 @@ export class Guest {
         () => 'Warning: the program is stuck on a top-level await that can never settle',
         this.#reportsToParent,
       );
-      this.process.exitCode ??= UNSETTLED_AWAIT;
+      this.process.exitCode ||= UNSETTLED_AWAIT;
     }
     // Unlike `process.exit`, this always emits `exit`, and still runs the promise reactions that its listeners queue.
     this.isExiting = true;
     this.enter(() => this.process.emit('exit', this.process.exitCode ?? 0));
-    this.enter(() => this.end(this.isLoading ? this.process.exitCode || UNSETTLED_AWAIT : undefined));
+    this.enter(() => this.end(undefined));
   }
 
   randomUint32(): number {

@@ -16,7 +16,7 @@ export const runTicksAndReactions: () => void = required(
 ).bind(process);
 
 /**
- * Leaves the async scopes that an error in a tick has interrupted, which no public function does. Node.js aborts if any
+ * Exits the async scopes that an error in a tick has interrupted, which no public function does. Node.js aborts if any
  * are left over. Assumes that `process._fatalException` still takes the same steps after a handled error.
  */
 export function resetAsyncScopes(): void {

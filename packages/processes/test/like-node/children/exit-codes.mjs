@@ -1,10 +1,12 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { Worker } from 'node:worker_threads';
 
 const PROGRAMS = {
   'unsettled await': 'await new Promise(() => {})',
   'unsettled await with code 0': 'process.exitCode = 0; await new Promise(() => {})',
   'unsettled await with code 5': 'process.exitCode = 5; await new Promise(() => {})',
+  'unsettled await with a reset code': 'process.on("exit", () => (process.exitCode = 0)); await new Promise(() => {})',
   'listener throws': 'process.on("exit", () => { throw new Error(); })',
   'listener sets a code and throws': 'process.on("exit", () => { process.exitCode = 3; throw new Error(); })',
   'listener throws in exit(3)': 'process.on("exit", () => { throw new Error(); }); setTimeout(process.exit, 1, 3)',
@@ -20,3 +22,7 @@ for (const [name, program] of Object.entries(PROGRAMS)) {
   child.stderr.resume();
   console.log(name, (await once(child, 'close'))[0]);
 }
+
+new Worker(PROGRAMS['listener throws'], { eval: true })
+  .on('error', () => console.log('error in worker'))
+  .on('exit', (code) => console.log('worker', code));

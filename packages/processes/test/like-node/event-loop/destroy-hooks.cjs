@@ -42,7 +42,9 @@ process.once('beforeExit', () => {
   process.once('beforeExit', () => {
     console.log(destroyed.splice(0));
     hook.disable();
-    setTimeout(nothing, 1);
-    process.once('beforeExit', () => console.log(destroyed));
+    named('unwatched', () => setTimeout(nothing, 1));
+    // The ticks that these callbacks queue are destroyed too, but that doesn't keep the process running.
+    process.once('beforeExit', () => createHook({ destroy: () => process.nextTick(nothing) }).enable());
+    process.on('beforeExit', () => process.nextTick(() => console.log(destroyed)));
   });
 });
