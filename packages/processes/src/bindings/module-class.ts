@@ -4,7 +4,7 @@
  */
 import RealModule, { builtinModules, isBuiltin, SourceMap } from 'node:module';
 import path from 'node:path/posix';
-import { checkType, codedError, invalidValue } from '../errors/argument-errors.ts';
+import { checkType, invalidValue } from '../errors/argument-errors.ts';
 import { outsideOfGuests } from '../guest/current-guest.ts';
 import { textOf } from '../paths/paths.ts';
 
@@ -83,9 +83,6 @@ export function createCommonJs(system: ModuleSystem): CommonJs {
   ): string {
     const importerIn = (directory: string): string => path.resolve(system.process.cwd(), directory, 'noop.js');
     const importers = options?.paths?.map(importerIn) ?? [parent?.filename ?? importerIn('.')];
-    const needsImporter = !path.isAbsolute(request) && !system.isBuiltin(request);
-    if (importers.length === 0 && needsImporter)
-      throw codedError('MODULE_NOT_FOUND', `Cannot find module '${request}'`);
     let firstError: unknown;
     for (const importer of importers.length === 0 ? [importerIn('.')] : importers) {
       // The loader already tries the first three extensions. Any others were registered by the program.

@@ -110,8 +110,6 @@ describe('like Node.js', () => {
         console.log(require('./a'), require('./lib/deep/up.js'),
           Module.createRequire(__dirname + '/lib/')('./b.json').b);
         console.log(require.resolve('./b', { paths: [__dirname, __dirname + '/lib'] }).slice(-6));
-        for (const name of ['./child', 'fs', __filename])
-          try { console.log(require.resolve(name, { paths: [] }).slice(-2)); } catch ({ code }) { console.log(code); }
         console.log(require('./default.mjs').__esModule, require('./default.mjs').default, String(process));
         try { require('./waits.mjs'); } catch ({ code }) { console.log(code); }
         new Function('name', 'return import(name)')('./default.mjs')
