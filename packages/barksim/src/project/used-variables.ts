@@ -18,25 +18,21 @@ const STARTERS = new Set(['node:child_process', 'node:diagnostics_channel']);
  */
 export async function recordVariables<Result>(load: () => Promise<Result>): Promise<[Result, ShardVariables]> {
   const { env } = process;
-  const present = Object.keys(env).sort();
+  const initial = { ...env };
+  const read = new Set<string>();
+  const readByName = new Set<string>();
   const used: Record<string, string> = {};
-  const named = new Set<string>();
-  // A value that the user's code assigns, such as a temporary directory, is no more an input than a local variable is.
-  const assigned = new Set<string | symbol>();
-  const hashInputs = (): Record<string, string> =>
-    Object.fromEntries(
-      Object.keys(env).flatMap((name) => (assigned.has(name) ? [] : [[name, hashBriefly(env[name])]])),
-    );
   // Once the user's own code has listed the variables, a read may be part of a loop over all of them.
   let isListedByUser = false;
   // A later copy happens during a run, where hashing isn't allowed.
   let afterLoading: Record<string, string> | undefined;
+  const readAll = (): void => Object.keys(env).forEach((name) => read.add(name));
   const trapName = (trap: 'get' | 'has' | 'getOwnPropertyDescriptor') => (_env: unknown, name: string | symbol) => {
-    if (afterLoading === undefined && typeof name === 'string' && !assigned.has(name)) {
+    if (afterLoading === undefined && typeof name === 'string') {
       const reader = findReader();
       const isListing = trap === 'getOwnPropertyDescriptor';
-      if (isListing ? listsForUser(reader) : reader !== 'runtime') used[name] ??= hashBriefly(env[name]);
-      if (reader === 'user' && !isListedByUser) named.add(name);
+      if (isListing ? listsForUser(reader) : reader !== 'runtime') read.add(name);
+      if (reader === 'user' && !isListedByUser) readByName.add(name);
     }
     return Reflect[trap](env, name);
   };
@@ -44,28 +40,33 @@ export async function recordVariables<Result>(load: () => Promise<Result>): Prom
     get: trapName('get'),
     has: trapName('has'),
     getOwnPropertyDescriptor: trapName('getOwnPropertyDescriptor'),
-    set(_env, name, value) {
-      if (afterLoading === undefined && findReader() === 'user') assigned.add(name);
-      else assigned.delete(name);
-      return Reflect.set(env, name, value);
-    },
+    set: (_env, name, value) => Reflect.set(env, name, value),
     ownKeys() {
-      const reader = afterLoading === undefined ? findReader() : 'user';
-      if (listsForUser(reader)) Object.assign(used, afterLoading ?? hashInputs());
-      isListedByUser ||= reader === 'user';
+      if (afterLoading === undefined) {
+        const reader = findReader();
+        if (listsForUser(reader)) readAll();
+        isListedByUser ||= reader === 'user';
+      } else Object.assign(used, afterLoading);
       return Reflect.ownKeys(env);
     },
   });
   // A thread's copy is made by native code, which bypasses the proxy.
   const onThread = (): void => {
-    if (findReader() !== 'runtime') Object.assign(used, hashInputs());
+    if (findReader() !== 'runtime') readAll();
   };
   subscribe('worker_threads', onThread);
   syncBuiltinESMExports();
+  // Loading can change a variable, for example from an env file, so both values count.
+  const hashAll = (names: Iterable<string>): Record<string, string> =>
+    Object.fromEntries(Array.from(names, (name) => [name, hashBriefly([initial[name], env[name]])]));
   try {
-    return [await load(), { present, used, named: [...named] }];
+    const result = await load();
+    Object.assign(used, hashAll(read));
+    // A value that was set while loading, such as a temporary directory, may differ between shards on purpose.
+    const named = [...readByName].filter((name) => env[name] === initial[name]);
+    return [result, { present: Object.keys(initial).sort(), used, named }];
   } finally {
-    afterLoading = hashInputs();
+    afterLoading = hashAll(Object.keys(env));
     process.env = env;
     unsubscribe('worker_threads', onThread);
     syncBuiltinESMExports();

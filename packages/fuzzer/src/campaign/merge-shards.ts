@@ -194,7 +194,8 @@ function mergeCampaign(all: readonly Attempt[], isOneOfMany: boolean, missing: s
     (left, right) => left.shard.number - right.shard.number,
   );
   const conflict = describeDifferences(shards, ({ mayBeIncidental }) => !mayBeIncidental);
-  if (conflict !== undefined) missing.push(`${conflict}; delete the outdated results, and run those shards again`);
+  if (conflict !== undefined)
+    missing.push(`${conflict}; make the shards match, delete their old results, and run them again`);
   const incidental = describeDifferences(shards, ({ mayBeIncidental }) => mayBeIncidental);
   const warning = incidental && `${incidental}. If that affects the scenario, make the shards match and run them again`;
   const { count } = first.shard;
@@ -252,7 +253,7 @@ function chooseAttempt(attempts: readonly Attempt[], missing: string[]): Attempt
   return chosen;
 }
 
-/** Lists the files and variables that make two attempts incompatible. An abandoned one may be from another machine. */
+/** Lists the differences between two attempts, except incidental ones from an attempt that was abandoned. */
 function listConflicts(other: Attempt, chosen: Attempt): Change[] {
   const isAbandoned = !isFinished(other) && byStart(other, chosen) < 0;
   return listChanges(other, chosen).filter(({ mayBeIncidental }) => !(isAbandoned && mayBeIncidental));
@@ -268,7 +269,7 @@ function describeDifferences(shards: readonly Attempt[], isWanted: (change: Chan
   if (first === undefined) return undefined;
   const subject = `${first.one.file} and ${first.other.file}`;
   const changes = describeChanges(differing.flatMap((pair) => pair.changes));
-  return `${shards.length === 2 ? subject : `the shards, such as ${subject},`} used ${changes}`;
+  return `${shards.length === 2 ? subject : `some shards, such as ${subject},`} used ${changes}`;
 }
 
 /** Names every variable, but only the first file, because a single build can change thousands. */

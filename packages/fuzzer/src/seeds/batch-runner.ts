@@ -66,7 +66,7 @@ export interface WorkerOptions {
 
 /**
  * Runs batches in worker threads. A seed that exceeds its time limit is reported as broken. If a thread fails to start,
- * `run` rejects with StartError.
+ * `run` rejects with StartError, or with ScenarioError if the scenario fails to load.
  */
 export class PoolRunner implements BatchRunner, WorkerPool {
   concurrency: number;

@@ -73,9 +73,10 @@ export class StartWatch {
       }, CHECK_MILLIS);
     });
     const running = run(shared).catch((error: unknown) => {
-      if (phaseOf(shared) !== 'loading' || !(error instanceof Error)) throw error;
+      // An error with a code is about the thread itself, which may have run out of memory.
+      if (phaseOf(shared) !== 'loading' || !(error instanceof Error) || 'code' in error) throw error;
       const advice = 'Every worker thread loads the scenario again, so it has to work there too';
-      throw new ScenarioError(`${error.message}. ${advice}`, undefined);
+      throw new ScenarioError(`${error.message}. ${advice}`);
     });
     return Promise.race([running, stuck]).finally(() => {
       clearInterval(timer);

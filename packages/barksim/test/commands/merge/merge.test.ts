@@ -120,6 +120,20 @@ it.for([
   },
 );
 
+it('a shard starts over after a change to an ignored env file that the scenario loads', SLOW, async () => {
+  writeProject({
+    'more.sim.mjs': 'if (!process.env.LIMIT) process.loadEnvFile();',
+    '.gitignore': '.env',
+    '.env': 'LIMIT=1',
+  });
+  execFileSync('git', ['init', '--quiet'], { cwd: workingDirectory() });
+  const command = ['fuzz', 'ticks', '--seeds', '2', '--shard', '1/1', '--out', 'a'];
+  await barksim(command);
+  expect((await barksim(command)).stderr).toContain('resuming');
+  writeProject({ '.env': 'LIMIT=2' });
+  expect((await barksim(command)).stderr).toContain('starts over, because $LIMIT has changed');
+});
+
 it('a shard starts over after a change to a variable that a library reads when it loads', SLOW, async () => {
   writeProject({
     'more.sim.mjs': "import 'library/dist/index.js';",
@@ -147,15 +161,10 @@ it.for([
     "execSync('exit'); process.env.MODE",
     { status: 2, stdout: expect.stringMatching(/values\s+of\s+\$MODE/) },
   ],
-  ['passes', 'process.env.OWN = String(process.pid); process.env.OWN', { status: 0, stderr: '' }],
-  [
-    "doesn't pass",
-    'fs.writeFileSync("env.log", `LOADED=${process.pid}`); process.loadEnvFile("env.log"); process.env.LOADED',
-    { status: 2, stdout: expect.stringMatching(/values\s+of\s+\$LOADED/) },
-  ],
+  ['warns', 'process.env.OWN ??= String(process.pid)', { status: 0, stderr: expect.stringContaining('$OWN') }],
   ['warns', '({ ...process.env })', { status: 0, stderr: expect.stringContaining('values of $JOB, $MODE.') }],
 ] as const)('%s if shards had different values for %s', SLOW, async ([, read, expected]) => {
-  writeProject({ 'more.sim.mjs': `import { execSync } from 'node:child_process'; import fs from 'node:fs'; ${read};` });
+  writeProject({ 'more.sim.mjs': `import { execSync } from 'node:child_process'; ${read};` });
   for (const MODE of ['1', '2'])
     await spawnBarksim(['fuzz', 'ticks', '--seeds', '2', '--shard', `${MODE}/2`, '--out', 'a'], {
       env: { JOB: MODE, MODE },
