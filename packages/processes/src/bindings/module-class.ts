@@ -4,7 +4,7 @@
  */
 import RealModule, { builtinModules, isBuiltin, SourceMap } from 'node:module';
 import path from 'node:path/posix';
-import { checkType, invalidValue } from '../errors/argument-errors.ts';
+import { checkType, codedError, invalidValue } from '../errors/argument-errors.ts';
 import { outsideOfGuests } from '../guest/current-guest.ts';
 import { textOf } from '../paths/paths.ts';
 
@@ -98,8 +98,12 @@ export function createCommonJs(system: ModuleSystem): CommonJs {
   }
 
   function requireOf(module: any): Require {
-    const resolve = (request: string, options?: object): string =>
-      Module._resolveFilename(request, module, false, options);
+    const resolve = (request: string, options?: object): string => {
+      const file: string = Module._resolveFilename(request, module, false, options);
+      if (file.startsWith('node:') && !isBuiltin(file))
+        throw codedError('MODULE_NOT_FOUND', `Cannot find module '${file}'`);
+      return file;
+    };
     return Object.assign((specifier: string) => module.require(specifier), {
       resolve: Object.assign(resolve, { paths: (request: string) => Module._resolveLookupPaths(request, module) }),
       main: system.process.mainModule,

@@ -87,6 +87,11 @@ export function hasChanges(guest: Guest): boolean {
   return peekTable(guest) !== undefined;
 }
 
+/** Whether the simulated disk has any symbolic links. Doesn't count as a system call. */
+export function hasLinks(guest: Guest): boolean {
+  return Object.values(peekTable(guest)?.inodes ?? {}).some(({ type }) => type === 'link');
+}
+
 /** Tells the loader whether a file was written or removed in the simulation. Doesn't count as a system call. */
 export function findChange(guest: Guest, file: string): 'written' | 'removed' | undefined {
   const table = peekTable(guest);

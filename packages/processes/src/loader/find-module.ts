@@ -51,6 +51,11 @@ function clearResolverCaches(): void {
 }
 onProjectChange(clearResolverCaches);
 
+/** Whether the file has an extension that we let a specifier omit, although Node's `require` doesn't. */
+export function hasAddedExtension(file: string): boolean {
+  return EXTENSIONS.includes(path.extname(file));
+}
+
 export function isTypeScript(file: string): boolean {
   return /\.[cm]?tsx?$/.test(file);
 }

@@ -6,14 +6,14 @@ import { fileURLToPath } from 'node:url';
 import { toHostPackage } from '../addons/host-binaries.ts';
 import { builtinName } from '../confinement/modules.ts';
 import { projectMap } from '../current-project.ts';
-import { findChange, hasChanges } from '../files/volume.ts';
+import { findChange, hasChanges, hasLinks } from '../files/volume.ts';
 import { outsideOfGuests } from '../guest/current-guest.ts';
 import type { Guest } from '../guest/guest.ts';
 import { namesTsx, namesTypeScriptLoader, splitNodeOptions } from '../guest/node-options.ts';
 import { memoize } from '../memoize.ts';
 import { noteInput } from '../paths/real-inputs.ts';
 import type { ModuleFormat } from './compile-module.ts';
-import { isTypeScript } from './find-module.ts';
+import { hasAddedExtension, isTypeScript } from './find-module.ts';
 import { formatOf, packageTypeOf } from './module-format.ts';
 import { askNode, FOUND } from './node-resolver.ts';
 import { resolveModule, type ResolvedBy } from './resolve-module.ts';
@@ -97,7 +97,7 @@ export class ModuleFiles {
   resolve(specifier: string, importer: string, by: ResolvedBy): string {
     const request = toRequest(specifier, by);
     const file = this.#find(toHostPackage(request.replace(DIRECTORY_END, '$&/')), importer, by);
-    if (file !== undefined && by === 'import') this.#checkExactName(request, importer, file);
+    if (file !== undefined) this.#checkExactName(request, importer, file, by);
     if (file !== undefined) return file;
     // An entry file has no importer, so it is resolved relative to itself.
     const origin = specifier === importer ? '' : ` imported from ${importer}`;
@@ -122,17 +122,23 @@ export class ModuleFiles {
     return type === undefined ? notFound() : Object.assign(new type(`${message}: ${reason}`), { code });
   }
 
-  /** Node.js requires the full file name in an import. TypeScript loaders don't, even in JavaScript files. */
-  #checkExactName(request: string, importer: string, found: string): void {
+  /**
+   * Node.js needs the full file name in an import, and only tries a few extensions for `require`. TypeScript loaders
+   * try them all, even in JavaScript files.
+   */
+  #checkExactName(request: string, importer: string, found: string, by: ResolvedBy): void {
+    if (by === 'require' && !hasAddedExtension(found)) return;
     if (!/^\.\.?\//.test(request) || this.#hasTypeScriptLoader || isTypeScript(importer)) return;
     if (path.basename(request) === path.basename(found)) return;
     // A symbolic link can have a different name from its target.
-    const status = fs.statSync(path.resolve(path.dirname(importer), request), { throwIfNoEntry: false });
-    if (status?.isFile() === true) return;
+    const target = targetOf(request, importer);
+    const status = fs.statSync(target, { throwIfNoEntry: false });
+    if (status?.isFile() === true || (by === 'require' && fs.existsSync(`${target}/package.json`))) return;
     const error = new Error(
       `Cannot find module '${request}' imported from ${importer}: expected the full file name of ${found}`,
     );
-    throw Object.assign(error, { code: status === undefined ? 'ERR_MODULE_NOT_FOUND' : 'ERR_UNSUPPORTED_DIR_IMPORT' });
+    const importCode = status === undefined ? 'ERR_MODULE_NOT_FOUND' : 'ERR_UNSUPPORTED_DIR_IMPORT';
+    throw Object.assign(error, { code: by === 'require' ? 'MODULE_NOT_FOUND' : importCode });
   }
 
   read(file: string): string {
@@ -151,9 +157,17 @@ export class ModuleFiles {
     const file = this.#found.has(request) ? request : this.#findReal(request, importer, by);
     if (file === undefined)
       return isPath
-        ? undefined
+        ? this.#findBehindLink(targetOf(request, importer), importer, by)
         : (this.#findWrittenPackage(request, importer) ?? this.#findInNodePath(request, importer, by));
     return findChange(this.#guest, file) === 'removed' ? undefined : file;
+  }
+
+  /** Follows the symbolic links that were created on the simulated disk. */
+  #findBehindLink(target: string, importer: string, by: ResolvedBy): string | undefined {
+    if (!hasLinks(this.#guest)) return undefined;
+    const name = ENDINGS.map((ending) => target + ending).find((file) => fs.existsSync(file));
+    const linked = name === undefined ? undefined : fs.realpathSync(name);
+    return linked === name ? undefined : this.#find(linked!, importer, by);
   }
 
   /** Searches `NODE_PATH`. As in Node.js, this only applies to CommonJS, which TypeScript usually compiles to. */
@@ -186,6 +200,8 @@ export class ModuleFiles {
     const { project, options } = this.#guest;
     // An importer on the simulated disk, such as `/tmp/a.js`, has no real directory to resolve from.
     const isReal = this.#found.has(importer) || project.isWritable(importer) || project.has(path.dirname(importer));
+    // The project's packages aren't visible from there.
+    if (!isReal && !PATH.test(request) && fs.existsSync(path.dirname(importer))) return undefined;
     // A build's entry file can be outside its package.
     const main = options.build === undefined ? options.file : `${options.packageDirectory}/package.json`;
     // A package outside the project might be given the path of a project file.

@@ -47,6 +47,39 @@ describe('like Node.js', () => {
   it('loads a module that declares its own `Object`', () =>
     expectLikeNode({ 'main.mjs': 'export var Object = 1; console.log(Object);' }));
 
+  it('only lets `require` omit the extensions that Node.js tries', () =>
+    expectLikeNode({
+      'main.cjs': `
+        for (const name of ['./a', './a.cjs', './b', './b.js', './c', './d', 'node:nothing'])
+          try { console.log(name, typeof require.resolve(name)); } catch ({ code }) { console.log(name, code); }`,
+      'a.cjs': '',
+      'b.ts': '',
+      'c/index.mjs': '',
+      'd/package.json': '{ "main": "main.cjs" }',
+      'd/main.cjs': '',
+    }));
+
+  it("doesn't find the project's packages from another folder", () =>
+    expectLikeNode({
+      'main.cjs': `
+        for (const paths of [['/tmp'], ['/tmp', '.']])
+          try { console.log(require(require.resolve('mine', { paths }))); } catch ({ code }) { console.log(code); }`,
+      'node_modules/mine/index.js': 'module.exports = 1',
+    }));
+
+  it('follows the symbolic links that the program has created', () =>
+    expectLikeNode({
+      'main.cjs': `
+        const fs = require('node:fs');
+        fs.mkdirSync('v2');
+        fs.writeFileSync('v2/index.js', 'module.exports = __dirname.slice(-2)');
+        for (const [target, link] of [['v1', 'old'], ['v2', 'new'], ['v2/index.js', 'file.js'], ['loop', 'loop']])
+          fs.symlinkSync(target, link);
+        console.log(require('./old/index.js'), require('./new'), require('./file'));
+        try { require('./loop'); } catch ({ code }) { console.log(code); }`,
+      'v1/index.js': 'module.exports = __dirname.slice(-2)',
+    }));
+
   it('finds required modules in NODE_PATH', () =>
     expectLikeNode({ 'main.cjs': "require('greet');", 'src/greet.js': 'console.log(1);' }, [], {
       NODE_PATH: 'lib:src',
