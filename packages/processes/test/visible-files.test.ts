@@ -124,6 +124,16 @@ it("a repository's workspace doesn't depend on an outer repository that ignores 
   expect(await simulate({}, '../local/api/main.cjs')).toEqual(['/workspace/lib/index.js']);
 });
 
+it("a workspace without a repository doesn't depend on an outer repository that ignores it", async () => {
+  writeProject({
+    'local/package.json': '{}',
+    'local/api/package.json': '{}',
+    'local/api/main.cjs': "require('../lib/index.js');",
+    'local/lib/index.js': 'console.log(__filename);',
+  });
+  expect(await simulate({}, '../local/api/main.cjs')).toEqual(['/workspace/lib/index.js']);
+});
+
 it("a package at the top of its repository doesn't see an outer repository that ignores it", async () => {
   writeProject({
     'local/package.json': '{}',

@@ -6,22 +6,24 @@ import { toSimulatedPath } from './paths.ts';
 
 /**
  * Returns the outermost repository or package that contains a directory, which may be the directory itself. The search
- * stops at a repository that another one ignores.
+ * stops at a repository that another one ignores, and a repository that ignores the package only counts if it's a
+ * package too.
  */
 export function findProjectRoot(directory: string): string | undefined {
   let root: string | undefined;
   for (let folder = directory; folder !== path.dirname(folder); folder = path.dirname(folder)) {
     const isRepository = fs.existsSync(path.join(folder, '.git'));
-    if (isRepository || fs.existsSync(path.join(folder, 'package.json'))) root = folder;
-    if (isRepository && isIgnoredByOuterRepository(folder)) break;
+    const isPackage = fs.existsSync(path.join(folder, 'package.json'));
+    if (isPackage || (isRepository && (root === undefined || !isIgnoredFromOutside(root)))) root = folder;
+    if (isRepository && isIgnoredFromOutside(folder)) break;
   }
   return root;
 }
 
-/** Whether an enclosing repository, such as one for dotfiles, ignores this one. */
-function isIgnoredByOuterRepository(repository: string): boolean {
-  const outer = findRepository(toSimulatedPath(path.dirname(repository)));
-  return outer !== undefined && standingOf(toSimulatedPath(repository), outer) === 'ignored';
+/** Whether an enclosing repository, such as one for dotfiles, ignores this folder. */
+function isIgnoredFromOutside(folder: string): boolean {
+  const outer = findRepository(toSimulatedPath(path.dirname(folder)));
+  return outer !== undefined && standingOf(toSimulatedPath(folder), outer) === 'ignored';
 }
 
 /** Whether `file` is in the importer's repository or workspace, or in a dependency. True if there is no project. */
