@@ -49,6 +49,7 @@ export type { ConnectionError, ConnectionEvents, Interceptor } from './tcp/tcp-c
 export { UNSETTLED_AWAIT, type Guest } from './guest/guest.ts';
 export { currentGuest, findCurrentGuest, isExposing } from './guest/current-guest.ts';
 export { DEFAULT_START_MILLIS } from './guest/guest-clock.ts';
+export { isHandleType } from './guest/async-scope.ts';
 export { Timeout } from './guest/guest-timers.ts';
 export { createInside } from './guest/inside-module.ts';
 export type { Machine } from './machine/machine.ts';

@@ -7,6 +7,7 @@ import { Readable, type Writable } from 'node:stream';
 import { inspect } from 'node:util';
 import { checkType, invalidValue } from '../errors/argument-errors.ts';
 import { networkError } from '../errors/system-error.ts';
+import { AsyncScope } from '../guest/async-scope.ts';
 import type { Guest } from '../guest/guest.ts';
 import type { ClusterMember } from '../guest/ipc/cluster-member.ts';
 import { launch } from '../guest/ipc/launch.ts';
@@ -90,20 +91,21 @@ export class ChildProcess extends EventEmitter {
       const own = guest.process;
       Object.assign(own, { argv0: args[0] });
       if (!stdio.hasChannel) return;
-      const isNeeded = (): boolean => own.listenerCount('message') + own.listenerCount('disconnect') > 0;
-      connectChannel(own, { guest, end: childEnd, isAdvanced, isNeeded, findPeer: () => parent });
+      const countReferences = (): number => own.listenerCount('message') + own.listenerCount('disconnect');
+      connectChannel(own, { guest, end: childEnd, isAdvanced, countReferences, findPeer: () => parent });
       if (member !== undefined) guest.getBuiltin('cluster');
     };
+    const scope = new AsyncScope(parent, 'PROCESSWRAP');
     const onEnd = (): void => {
       // As in libuv, SIGCHLD is handled after the other events in the same turn of the event loop.
       for (const mailbox of [ownEnd.inbox, ...pipes]) mailbox.deliver();
-      parent.enter(() => this.#onExit(child!));
+      scope.enter(() => this.#onExit(child!));
     };
     const isDetached = options.detached === true;
     const child = command && launch({ ...command, parent, stdio: stdio.ofChild, isDetached, member, prepare, onEnd });
     if (stdio.hasChannel) {
       const own = { guest: parent, end: ownEnd, isAdvanced, onClose: this.#addToClose() };
-      connectChannel(this, { ...own, isNeeded: () => true, findPeer: () => child });
+      connectChannel(this, { ...own, countReferences: () => 1, findPeer: () => child });
     }
     if (child === undefined) {
       for (const mailbox of [ownEnd.inbox, ...pipes]) mailbox.end();

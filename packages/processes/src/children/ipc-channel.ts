@@ -5,6 +5,7 @@ import process from 'node:process';
 import v8 from 'node:v8';
 import { sendSocket } from '../bindings/sent-sockets.ts';
 import { checkType, codedError, invalidType } from '../errors/argument-errors.ts';
+import { AsyncScope } from '../guest/async-scope.ts';
 import type { Guest } from '../guest/guest.ts';
 import type { ChannelEnd } from '../guest/ipc/mailbox.ts';
 import { ProcessEnded } from '../guest/process-ended.ts';
@@ -21,15 +22,16 @@ export interface IpcOptions {
   readonly isAdvanced: boolean;
   /** Returns the process at the other end, or undefined if it hasn't started. */
   findPeer(): Guest | undefined;
-  /** Whether the channel keeps the process running by default. Calling `ref` or `unref` overrides this. */
-  isNeeded(): boolean;
+  /** The channel keeps the process running while this is positive. Calling `ref` or `unref` overrides that. */
+  countReferences(): number;
   onClose?(): void;
 }
 
 /** One end of the channel: a `ChildProcess`, or the child's `process` object. */
 export interface IpcTarget extends EventEmitter {
   connected: boolean;
-  channel: { ref(): void; unref(): void } | null;
+  /** The counted methods are undocumented, but execa calls them. */
+  channel: Record<'ref' | 'unref' | 'refCounted' | 'unrefCounted', () => void> | null;
   send(message: unknown, ...rest: unknown[]): boolean;
   disconnect(): void;
 }
@@ -40,9 +42,10 @@ export function connectChannel(emitter: EventEmitter, options: IpcOptions): void
   const { guest } = options;
   const { inbox, outbox } = options.end;
   let isReferenced: boolean | undefined;
+  let extraReferences = 0;
   const handle = {
     get keepsRunning() {
-      return isReferenced ?? options.isNeeded();
+      return isReferenced ?? options.countReferences() + extraReferences > 0;
     },
     dispose: () => outbox.end(),
   };
@@ -85,7 +88,12 @@ export function connectChannel(emitter: EventEmitter, options: IpcOptions): void
 
   Object.assign(target, {
     connected: true,
-    channel: { ref: () => void (isReferenced = true), unref: () => void (isReferenced = false) },
+    channel: {
+      ref: () => void (isReferenced = true),
+      unref: () => void (isReferenced = false),
+      refCounted: () => void (extraReferences += 1),
+      unrefCounted: () => void (extraReferences -= 1),
+    },
     send,
     disconnect() {
       if (target.connected) close();
@@ -96,7 +104,7 @@ export function connectChannel(emitter: EventEmitter, options: IpcOptions): void
     if (event === 'message') process.nextTick(() => early.splice(0).forEach((args) => target.emit('message', ...args)));
   });
   guest.handles.add(handle);
-  inbox.setReader({ guest, onItem: receive, onEnd: close });
+  inbox.setReader({ guest, scope: new AsyncScope(guest, 'PIPEWRAP'), onItem: receive, onEnd: close });
 }
 
 function serialize(message: unknown, isAdvanced: boolean): string | Buffer {

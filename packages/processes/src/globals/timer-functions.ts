@@ -3,7 +3,7 @@ import realPromises from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { imitateMembers } from '../confinement/imitate.ts';
 import { currentGuest } from '../guest/current-guest.ts';
-import type { Timeout } from '../guest/guest-timers.ts';
+import { Immediate, type Timeout } from '../guest/guest-timers.ts';
 
 interface WaitOptions {
   readonly signal?: AbortSignal | undefined;
@@ -30,9 +30,9 @@ function setImmediate(callback: unknown, ...args: unknown[]): unknown {
 const clear = (timer: unknown): void => currentGuest().timers.clear(timer);
 
 /** Creates a separate function each time, so that the three `clear…` functions can have different names. */
-function createClear(): typeof clear {
+function createClear(isForImmediates: boolean): typeof clear {
   return function (timer) {
-    clear(timer);
+    if (timer instanceof Immediate === isForImmediates) clear(timer);
   };
 }
 
@@ -107,9 +107,9 @@ export const TIMER_FUNCTIONS = {
   setTimeout,
   setInterval,
   setImmediate,
-  clearTimeout: createClear(),
-  clearInterval: createClear(),
-  clearImmediate: createClear(),
+  clearTimeout: createClear(false),
+  clearInterval: createClear(false),
+  clearImmediate: createClear(true),
   promises,
 };
 

@@ -1,6 +1,26 @@
 import { AsyncResource } from 'node:async_hooks';
 import type { Guest } from './guest.ts';
 
+/** The types of async resources that call back on I/O, and so can serve one caller after another. */
+const HANDLE_TYPES = [
+  'FSEVENTWRAP',
+  'MESSAGEPORT',
+  'PIPEWRAP',
+  'PROCESSWRAP',
+  'TCPSERVERWRAP',
+  'TCPWRAP',
+  'UDPWRAP',
+  'WORKER',
+  'WRITEWRAP',
+] as const;
+
+/** Node's name for a kind of async resource. */
+export type ResourceType = (typeof HANDLE_TYPES)[number] | 'FSREQCALLBACK' | 'Immediate' | 'Timeout' | 'WORK';
+
+export function isHandleType(type: string): boolean {
+  return (HANDLE_TYPES as readonly string[]).includes(type);
+}
+
 /**
  * The async context of an event loop callback, captured on creation. As in Node.js, exceptions are handled in that
  * context too, so `uncaughtException` listeners see its `AsyncLocalStorage` values and its domain receives the error.
@@ -10,12 +30,13 @@ export class AsyncScope {
   readonly #resource: AsyncResource;
   #hasEnded = false;
 
-  constructor(guest: Guest, type: string) {
+  constructor(guest: Guest, type: ResourceType) {
     this.#guest = guest;
     this.#resource = new AsyncResource(type, { requireManualDestroy: true });
   }
 
   call(callback: Function, self?: unknown, args: readonly unknown[] = []): void {
+    if (this.#guest.isDead) return;
     this.#resource.runInAsyncScope(() => {
       try {
         Reflect.apply(callback, self, args);
@@ -23,6 +44,11 @@ export class AsyncScope {
         this.#guest.fail(error, 'uncaughtException');
       }
     });
+  }
+
+  /** Like `call`, for a callback that starts an event. Its ticks and promise reactions run afterward. */
+  enter(callback: () => void): void {
+    this.#guest.enter(() => this.call(callback));
   }
 
   /** Like `call`, followed by `end`. */

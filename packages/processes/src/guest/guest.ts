@@ -29,7 +29,7 @@ import {
 } from '@barksim/sim-core';
 import type { Inside } from '../inside.ts';
 import { OwnChanges } from '../isolation/own-changes.ts';
-import { endsSoon, resetAsyncScopes, runTicksAndReactions } from '../node-internals/ticks.ts';
+import { contextFrames, endsSoon, resetAsyncScopes, runTicksAndReactions } from '../node-internals/ticks.ts';
 import { HIDDEN_SETTINGS } from '../paths/visibility.ts';
 import { currentStack, inOneLine, partsOfError, placeInStack, withHostPaths, withPlace } from '../source-positions.ts';
 import { TcpStack } from '../tcp/tcp-stack.ts';
@@ -242,6 +242,7 @@ export class Guest {
   enter(body: () => void): void {
     if (this.blocking.isBlocked) return this.blocking.park(() => this.enter(body));
     const before = findCurrentGuest();
+    const frame = contextFrames().current();
     setCurrentGuest(this);
     this.isRunning = true;
     try {
@@ -254,6 +255,8 @@ export class Guest {
       this.#drain();
       if (before !== this && this.#isExitPostponed) this.#resumeExit();
     } finally {
+      // `enterWith` and errors in ticks leave their async context behind, where the next event would inherit it.
+      contextFrames().set(frame);
       // Switch back even after an exception. Otherwise, this process would still be the current one in later runs.
       if (before !== this) {
         this.isRunning = false;

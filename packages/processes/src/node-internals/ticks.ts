@@ -27,6 +27,19 @@ export function resetAsyncScopes(): void {
   ids.clearAsyncIdStack();
 }
 
+/** The values of all `AsyncLocalStorage` instances, which V8 keeps in a single slot. */
+interface ContextFrames {
+  current(): unknown;
+  set(frame: unknown): void;
+}
+
+let frames: ContextFrames | undefined;
+
+/** Returns Node's `AsyncContextFrame`. Assumes that its module keeps its name, and these two methods. */
+export function contextFrames(): ContextFrames {
+  return (frames ??= findInLoader('requireBuiltin')('internal/async_context_frame'));
+}
+
 /** How long queued `nextTick` and promise callbacks can run, in real time, before they are assumed to hang. */
 const DRAIN_MILLIS = 500;
 

@@ -1,5 +1,6 @@
 /** `BroadcastChannel`, which connects the threads within a process. */
 import { codedError } from '../errors/argument-errors.ts';
+import { AsyncScope } from '../guest/async-scope.ts';
 import { currentGuest } from '../guest/current-guest.ts';
 import type { Guest } from '../guest/guest.ts';
 import { Mailbox } from '../guest/ipc/mailbox.ts';
@@ -30,7 +31,7 @@ export class BroadcastChannel extends EventTarget {
     this.#guest.handles.add(this.#handle);
     this.addEventListener('message', (event) => this.onmessage?.(event));
     const onItem = ({ data }: Envelope): void => void this.dispatchEvent(createMessageEvent('message', data, []));
-    this.#inbox.setReader({ guest: this.#guest, onItem });
+    this.#inbox.setReader({ guest: this.#guest, scope: new AsyncScope(this.#guest, 'MESSAGEPORT'), onItem });
   }
 
   get name(): string {

@@ -2,6 +2,7 @@
 import { EventEmitter } from 'node:events';
 import { codedError, invalidType } from '../errors/argument-errors.ts';
 import { cloneInPlace } from '../globals/event-loop-work.ts';
+import { AsyncScope } from '../guest/async-scope.ts';
 import { currentGuest } from '../guest/current-guest.ts';
 import { createChannel, type ChannelEnd, type Mailbox } from '../guest/ipc/mailbox.ts';
 import { ProcessEnded } from '../guest/process-ended.ts';
@@ -60,6 +61,7 @@ export class MessagePort extends EventEmitter {
     inboxes.set(this, end!.inbox);
     end!.inbox.setReader({
       guest: this.#guest,
+      scope: new AsyncScope(this.#guest, 'MESSAGEPORT'),
       isReading: () => this.#isStarted || this.listenerCount('message') > 0,
       onItem: (envelope) => {
         const { data, ports } = unpack(envelope);

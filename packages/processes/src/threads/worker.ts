@@ -8,6 +8,7 @@ import { SHARE_ENV } from 'node:worker_threads';
 import { DiskError } from '@barksim/sim-core';
 import { checkType, codedError, invalidType, invalidValue } from '../errors/argument-errors.ts';
 import { notSimulated } from '../errors/not-simulated.ts';
+import { AsyncScope } from '../guest/async-scope.ts';
 import { currentGuest } from '../guest/current-guest.ts';
 import type { Guest } from '../guest/guest.ts';
 import { entryOfCode, launch, type Entry } from '../guest/ipc/launch.ts';
@@ -52,6 +53,7 @@ export class Worker extends EventEmitter {
   readonly stderr: Readable;
   readonly performance = { eventLoopUtilization: () => ({ idle: 0, active: 0, utilization: 0 }) };
   readonly #parent = currentGuest();
+  readonly #scope = new AsyncScope(this.#parent, 'WORKER');
   readonly #thread: Guest;
   readonly #options: ThreadOptions;
   readonly #port: PortEnd;
@@ -107,15 +109,15 @@ export class Worker extends EventEmitter {
         // Loading the module opens the thread's ports, so that they're closed when it exits.
         guest.getBuiltin('worker_threads');
         this.#state = 'started';
-        parent.machine.tasks.wake(parent, () => parent.enter(() => this.#goOnline()));
+        parent.machine.tasks.wake(parent, () => this.#scope.enter(() => this.#goOnline()));
       },
       onEnd: () => {
-        parent.enter(() => this.#goOnline());
+        this.#scope.enter(() => this.#goOnline());
         for (const pipe of [output, errors]) pipe.end();
         for (const mailbox of [port.inbox, output, errors]) mailbox.deliver();
         const { uncaught } = this.#thread;
-        if (uncaught !== undefined) parent.enter(() => this.emit('error', copyError(uncaught.thrown)));
-        parent.enter(() => this.#onExit());
+        if (uncaught !== undefined) this.#scope.enter(() => this.emit('error', copyError(uncaught.thrown)));
+        this.#scope.enter(() => this.#onExit());
       },
     });
     parent.handles.add(this.#handle).add(this.#portHandle);
@@ -135,6 +137,7 @@ export class Worker extends EventEmitter {
     );
     inbox.setReader({
       guest: this.#parent,
+      scope: this.#scope,
       isReading: () => this.listenerCount('message') > 0,
       onItem: (envelope) => {
         this.#goOnline();

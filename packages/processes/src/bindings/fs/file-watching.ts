@@ -9,6 +9,7 @@ import { encodeName } from '../../bytes.ts';
 import { notSimulated } from '../../errors/not-simulated.ts';
 import { errnoOf } from '../../errors/system-error.ts';
 import type { ChangeType } from '../../files/file-changes.ts';
+import { AsyncScope } from '../../guest/async-scope.ts';
 import { currentGuest } from '../../guest/current-guest.ts';
 import type { Guest } from '../../guest/guest.ts';
 import { binding } from '../../node-internals/private-parts.ts';
@@ -36,9 +37,10 @@ function start(
   const guest = currentGuest();
   const text = textOf(name);
   const nameOf = (changed = path.basename(text)): string | Buffer => encodeName(changed, encoding);
+  const scope = new AsyncScope(guest, 'FSEVENTWRAP');
   try {
     const stop = systemCallsOf(guest).watch(text, (type, changed) =>
-      guest.timers.setImmediate(() => this.onchange?.(0, type, nameOf(changed)), []).unref(),
+      guest.timers.setImmediate(() => scope.call(() => this.onchange?.(0, type, nameOf(changed))), []).unref(),
     );
     simulateHandle(this, guest, isPersistent, stop);
     return 0;

@@ -1,5 +1,6 @@
 /** The handle for a TCP or Unix socket connection. */
 import { errnoOf } from '../../errors/system-error.ts';
+import { AsyncScope } from '../../guest/async-scope.ts';
 import { SET_TIMEOUTS, WHEN_ACKNOWLEDGED, WHEN_BROKEN } from '../../guest/device.ts';
 import type { AcceptListener, SocketListener } from '../../guest/guest-listener.ts';
 import type { Guest, GuestHandle } from '../../guest/guest.ts';
@@ -19,10 +20,11 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
   /** The stack trace of the `connect` call. */
   stack = '';
   readonly #guest: Guest;
+  #scope: AsyncScope;
   #connection: TcpConnection | undefined;
   #localPort: number | undefined = undefined;
   #connectRequest: PendingRequest | undefined = undefined;
-  readonly #pendingRequests = new Set<PendingRequest>();
+  readonly #pendingRequests = new Map<PendingRequest, AsyncScope>();
   /** Data that arrived while the process wasn't reading. */
   #unread = Buffer.alloc(0);
   /** `EOF` or an error code, to be delivered after all buffered data. */
@@ -37,6 +39,7 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
   constructor(guest: Guest, accepted?: TcpConnection, onAccept?: AcceptListener) {
     super();
     this.#guest = guest;
+    this.#scope = new AsyncScope(guest, 'TCPWRAP');
     this.#connection = accepted;
     if (accepted === undefined) return;
     accepted.events = this.#events;
@@ -59,25 +62,35 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
     return {
       onOpen: () => {
         this.listener?.onOpen();
-        this.#completeConnect(0);
+        this.#scope.call(() => this.#completeConnect(0));
       },
       onData: (bytes) => {
         this.listener?.onData(bytes.length);
         this.#unread = Buffer.concat([this.#unread, Buffer.from(bytes, 'latin1')]);
-        this.#passOn();
+        this.#scope.call(this.#passOn, this);
       },
       onEnd: () => {
         this.listener?.onBreak('EOF');
-        this.#endReading('EOF');
+        this.#scope.call(() => this.#endReading('EOF'));
       },
       onError: (code) => {
         this.listener?.onBreak(code);
-        if (this.#connectRequest !== undefined) return this.#completeConnect(errnoOf(code));
-        this.#completeRequests(errnoOf(code));
-        this.#endReading(code);
-        this.#onBroken?.(code);
+        this.#scope.call(() => this.#fail(code));
       },
     };
+  }
+
+  #fail(code: string): void {
+    if (this.#connectRequest !== undefined) return this.#completeConnect(errnoOf(code));
+    this.#completeRequests(errnoOf(code));
+    this.#endReading(code);
+    this.#onBroken?.(code);
+  }
+
+  /** Moves the socket to the current async context. An HTTP agent calls this when it reuses a socket. */
+  asyncReset(): void {
+    this.#scope.end();
+    this.#scope = new AsyncScope(this.#guest, 'TCPWRAP');
   }
 
   #completeConnect(status: number): void {
@@ -87,9 +100,17 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
   }
 
   #completeRequests(status: number): void {
-    const requests = [...this.#pendingRequests];
-    this.#pendingRequests.clear();
-    for (const request of requests) request.oncomplete(status, this, undefined);
+    for (const request of this.#pendingRequests.keys().toArray()) this.#completeRequest(request, status);
+  }
+
+  #addRequest(request: PendingRequest): void {
+    this.#pendingRequests.set(request, new AsyncScope(this.#guest, 'WRITEWRAP'));
+  }
+
+  #completeRequest(request: PendingRequest, status = 0): void {
+    const scope = this.#pendingRequests.get(request);
+    this.#pendingRequests.delete(request);
+    scope?.callOnce(() => request.oncomplete(status, this, undefined));
   }
 
   /** Delivers buffered data for as long as the process keeps reading. */
@@ -220,10 +241,10 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
     this.listener?.onTransmit(text);
     connection.write(text, () => {
       isAccepted = true;
-      if (this.#pendingRequests.delete(request)) request.oncomplete(0, this, undefined);
+      this.#completeRequest(request);
     });
     if (isAccepted) return 0;
-    this.#pendingRequests.add(request);
+    this.#addRequest(request);
     return 'pending';
   }
 
@@ -254,12 +275,9 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
   shutdown(request: PendingRequest): number {
     const connection = this.#connection;
     if (connection === undefined || !connection.canWrite) return errnoOf('ENOTCONN');
-    this.#pendingRequests.add(request);
-    const complete = (): void => {
-      if (this.#pendingRequests.delete(request)) request.oncomplete(0, this, undefined);
-    };
+    this.#addRequest(request);
     // Like libuv, wait until the end of the current event.
-    process.nextTick(() => !this.#isClosed && this.#liveConnection?.end(complete));
+    process.nextTick(() => !this.#isClosed && this.#liveConnection?.end(() => this.#completeRequest(request)));
     return 0;
   }
 
@@ -290,12 +308,13 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
     this.#later(() => {
       this.#completeRequests(errnoOf('ECANCELED'));
       callback?.call(this);
+      this.#scope.end();
     });
     return 0;
   }
 
   #later(callback: () => void): void {
-    this.#guest.timers.setImmediate(callback, []);
+    this.#guest.timers.setImmediate(() => this.#scope.call(callback), []);
   }
 
   getsockname(output: object): number {

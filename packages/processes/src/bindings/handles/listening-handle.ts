@@ -1,5 +1,6 @@
 /** The handle for a listening server. */
 import { errnoOf } from '../../errors/system-error.ts';
+import { AsyncScope } from '../../guest/async-scope.ts';
 import type { Guest, GuestHandle } from '../../guest/guest.ts';
 import type { Port } from '../../tcp/segment.ts';
 import { BaseHandle, writeAddress } from './base-handle.ts';
@@ -20,6 +21,7 @@ export class ListeningHandle extends BaseHandle implements GuestHandle {
   sharedBy: object | undefined = undefined;
   stack = '';
   readonly #guest: Guest;
+  readonly #scope: AsyncScope;
   readonly #address: string;
   #port: Port;
 
@@ -27,6 +29,7 @@ export class ListeningHandle extends BaseHandle implements GuestHandle {
   constructor(guest: Guest, address: string, port: Port) {
     super();
     this.#guest = guest;
+    this.#scope = new AsyncScope(guest, 'TCPSERVERWRAP');
     this.#address = address;
     this.#port = port === 0 ? guest.tcp.choosePort() : port;
     // `server.address()` only returns the path if the handle has no `getsockname`.
@@ -52,8 +55,10 @@ export class ListeningHandle extends BaseHandle implements GuestHandle {
       sharedBy: this.sharedBy,
       accept: (connection) => {
         // When it runs out of file descriptors, libuv silently closes the connection.
-        if (this.#guest.descriptors.areUsedUp) connection.close();
-        else this.onconnection?.(0, new ConnectionHandle(this.#guest, connection, onAccept));
+        if (this.#guest.descriptors.areUsedUp) return connection.close();
+        // As in Node.js, the connection doesn't inherit the server's async context.
+        const handle = new ConnectionHandle(this.#guest, connection, onAccept);
+        this.#scope.call(() => this.onconnection?.(0, handle));
       },
     });
     this.#guest.handles.add(this);
@@ -85,6 +90,6 @@ export class ListeningHandle extends BaseHandle implements GuestHandle {
       if (typeof this.#port === 'string' && !tcp.isListening(this.#port)) removeSocketFile(this.#guest, this.#port);
     }
     // As in libuv, closing takes one turn of the event loop.
-    this.#guest.timers.setImmediate(() => callback?.call(this), []);
+    this.#guest.timers.setImmediate(() => this.#scope.callOnce(() => callback?.call(this)), []);
   }
 }

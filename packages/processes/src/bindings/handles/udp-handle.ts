@@ -4,6 +4,7 @@ import type { NodeId } from '@barksim/sim-core';
 import { bytesOf } from '../../bytes.ts';
 import { notSimulated } from '../../errors/not-simulated.ts';
 import { errnoOf } from '../../errors/system-error.ts';
+import { AsyncScope } from '../../guest/async-scope.ts';
 import type { Guest, GuestHandle } from '../../guest/guest.ts';
 import { isLocalhost } from '../../guest/host-names.ts';
 import { binding } from '../../node-internals/private-parts.ts';
@@ -28,6 +29,7 @@ export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
   sharedBy: object | undefined = undefined;
   share: ((address: string, port: number) => number) | undefined = undefined;
   readonly #guest: Guest;
+  readonly #scope: AsyncScope;
   #address = '0.0.0.0';
   #peer: { readonly address: string; readonly port: number } | undefined = undefined;
   #isReceiving = false;
@@ -39,6 +41,7 @@ export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
   constructor(guest: Guest) {
     super();
     this.#guest = guest;
+    this.#scope = new AsyncScope(guest, 'UDPWRAP');
   }
 
   get keepsRunning(): boolean {
@@ -88,7 +91,8 @@ export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
       if (!isPeerAddress || peer.port !== fromPort) return;
     }
     const data = Buffer.from(bytes, 'latin1');
-    this.onmessage?.(data.length, this, data, { address, family: address === '::1' ? 'IPv6' : 'IPv4', port: fromPort });
+    const sender = { address, family: address === '::1' ? 'IPv6' : 'IPv4', port: fromPort };
+    this.#scope.call(() => this.onmessage?.(data.length, this, data, sender));
   }
 
   connect(address: string, port: number): number {
@@ -144,7 +148,8 @@ export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
 
   close(callback?: () => void): void {
     this.recvStop();
-    if (callback !== undefined) this.#guest.timers.setImmediate(() => callback.call(this), []);
+    if (callback === undefined) this.#scope.end();
+    else this.#guest.timers.setImmediate(() => this.#scope.callOnce(callback, this), []);
   }
 
   getsockname(output: object): number {

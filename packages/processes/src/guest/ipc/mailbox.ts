@@ -2,10 +2,13 @@
  * An unbounded queue between two threads or processes: a pipe, or one direction of a channel. Items are enqueued
  * immediately, but the reader's event loop only notices them after a seeded random delay.
  */
+import type { AsyncScope } from '../async-scope.ts';
 import type { Guest } from '../guest.ts';
 
 export interface Reader<Item> {
   readonly guest: Guest;
+  /** The async context that the callbacks run in. */
+  readonly scope: AsyncScope;
   /** Whether the reader wants items now. Defaults to true. Call `wakeReader` when it resumes reading. */
   isReading?(): boolean;
   onItem(item: Item): void;
@@ -63,16 +66,16 @@ export class Mailbox<Item> {
   deliver(): void {
     const reader = this.#reader;
     if (reader === undefined) return;
-    const { guest } = reader;
+    const { guest, scope } = reader;
     for (let count = this.#items.length; count > 0 && this.#items.length > 0; count -= 1) {
       if (this.#reader !== reader || reader.isReading?.() === false) return;
       if (guest.blocking.isBlocked) return this.wakeReader();
       const item = this.#items.shift()!;
-      guest.enter(() => reader.onItem(item));
+      scope.enter(() => reader.onItem(item));
     }
     if (this.#reader !== reader || !this.#hasEnded || this.#items.length > 0) return;
     this.#reader = undefined;
-    guest.enter(() => reader.onEnd?.());
+    scope.enter(() => reader.onEnd?.());
   }
 }
 

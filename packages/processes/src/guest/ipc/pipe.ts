@@ -1,5 +1,6 @@
 /** Pipes for the standard streams of child processes and worker threads. */
 import { Readable, Writable } from 'node:stream';
+import { AsyncScope } from '../async-scope.ts';
 import type { Guest } from '../guest.ts';
 import { Mailbox } from './mailbox.ts';
 
@@ -24,6 +25,7 @@ export function readPipe(guest: Guest, pipe: Pipe, isReferenced = true): Readabl
       return isReferenced && stream.readableFlowing !== false && !stream.destroyed;
     },
   };
+  const scope = new AsyncScope(guest, 'PIPEWRAP');
   const stream = new Readable({
     read() {
       if (isOpen) return;
@@ -33,7 +35,7 @@ export function readPipe(guest: Guest, pipe: Pipe, isReferenced = true): Readabl
         guest.handles.delete(handle);
         stream.push(null);
       };
-      pipe.setReader({ guest, onItem: (bytes) => stream.destroyed || stream.push(bytes), onEnd });
+      pipe.setReader({ guest, scope, onItem: (bytes) => stream.destroyed || stream.push(bytes), onEnd });
     },
   });
   const setReferenced = (value: boolean) => (): Readable => {

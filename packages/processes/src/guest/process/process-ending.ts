@@ -20,10 +20,11 @@ export function createExitCode(): PropertyDescriptor {
 
 export function createEnding(guest: Guest): object {
   return {
-    exit(code?: unknown): never {
-      const exitCode = checkExitCode(code);
+    exit(...args: [code?: unknown]): never {
+      // Passing `undefined` resets the exit code.
+      if (args.length > 0) guest.process.exitCode = checkExitCode(args[0]);
       if (!guest.isDead) guest.listener.onExitCall?.();
-      guest.end(exitCode, 'program');
+      guest.end(undefined, 'program');
       throw new ProcessEnded();
     },
     reallyExit(code?: unknown): never {

@@ -12,6 +12,8 @@ const PROGRAMS = {
   'listener throws in exit(3)': 'process.on("exit", () => { throw new Error(); }); setTimeout(process.exit, 1, 3)',
   'listener throws in exit(0)': 'process.on("exit", () => { throw new Error(); }); setTimeout(process.exit, 1, 0)',
   'listener throws in exit()': 'process.on("exit", () => { throw new Error(); }); setTimeout(process.exit, 1)',
+  'exit(undefined) after a code was set': 'process.exitCode = 3; process.exit(undefined)',
+  'exit() after a code was set': 'process.exitCode = 3; process.exit()',
   'error after a code was set': 'process.exitCode = 3; setTimeout(() => { throw new Error(); }, 1)',
   'error that is hard to print':
     'throw Object.assign(new Error(), { [Symbol.for("nodejs.util.inspect.custom")]() { throw new Error(); } })',

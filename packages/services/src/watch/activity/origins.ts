@@ -10,6 +10,7 @@ import { promiseHooks } from 'node:v8';
 import {
   currentCalls,
   findCurrentGuest,
+  isHandleType,
   isOfPromiseHooks,
   isOfWritableStreams,
   lineOfCall,
@@ -159,7 +160,7 @@ function forgetRunningOrigins(): void {
 /** Attributes the running callback, and all async work that it starts, to this request. */
 export function enterRequest(request: HandledRequest | undefined): void {
   const resource = executionAsyncResource();
-  // A resource without a context is the one that the whole run executes in, so leave it alone.
+  // A resource without a context is a handle, or the one that the whole run executes in, so leave it alone.
   if (contexts.has(resource)) contexts.set(resource, { request, trigger: { request }, event: eventCount });
 }
 
@@ -214,7 +215,8 @@ function withoutEntry(calls: readonly NodeJS.CallSite[]): readonly NodeJS.CallSi
 const hook = createHook({
   init(_id, type, triggerId, resource) {
     const activity = findActivity(findCurrentGuest());
-    if (activity === undefined) return;
+    // The code that opened a connection says nothing about the cause of a later message on it.
+    if (activity === undefined || isHandleType(type)) return;
     if (type === 'Timeout') newestTimeout = resource;
     const inherited = inheritedContext();
     const begun = { trigger: runningTrigger(inherited, activity), event: eventCount, step: inherited.step };
