@@ -63,17 +63,13 @@ export async function importUserModule(file: string, directory: string): Promise
   return isMainThread ? withinLimit(loading, file) : loading;
 }
 
-/** After an import times out, how long to wait before exiting, so that the error can be printed. */
-const EXIT_DELAY_MILLIS = 1_000;
-
-/** Rejects with UsageError if loading times out, then forces an exit in case the module keeps the process alive. */
+/** Rejects with UsageError if loading times out. */
 function withinLimit<Module>(loading: Promise<Module>, file: string): Promise<Module> {
   return new Promise((resolve, reject) => {
     const timer = setTimeout(() => {
       const advice = 'Look for a top-level await in it or in the files it imports';
       const cause = `timed out after ${SEED_LIMIT_MILLIS / 1_000} s. ${advice}`;
       reject(new UsageError(`cannot load ${path.relative('', file)}: ${cause}`));
-      setTimeout(() => process.exit(), EXIT_DELAY_MILLIS).unref();
     }, SEED_LIMIT_MILLIS);
     void loading.then(resolve, reject).finally(() => clearTimeout(timer));
   });

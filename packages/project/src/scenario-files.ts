@@ -2,10 +2,14 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { globSync } from 'tinyglobby';
+import { forgetVariables, trackVariables } from '@barksim/fuzzer';
+import { onProjectChange } from '@barksim/processes/current-project';
 import type { Scenario } from '@barksim/sim-core';
 import { UsageError } from './usage-error.ts';
 import { importUserModule } from './import-user-module.ts';
 import type { ProjectLayout } from './layout.ts';
+
+onProjectChange(forgetVariables);
 
 export interface ScenarioFile {
   /** The absolute path of the scenario file. */
@@ -27,7 +31,10 @@ export async function loadScenarioFiles(layout: ProjectLayout, wanted?: string):
   const loaded: ScenarioFile[] = [];
   const fileOf = new Map<string, string>();
   const errors: unknown[] = [];
-  for (const file of findScenarioFiles(layout)) {
+  const files = findScenarioFiles(layout);
+  // Start with the likeliest file, so that it loads before the others can change `process.env`.
+  const likely = wanted === undefined ? [] : files.filter((file) => linesOfName(file, wanted).length > 0);
+  for (const file of new Set([...likely, ...files])) {
     const next = await loadScenarioFile(file, layout.directory).catch((error) => void errors.push(error));
     if (next === undefined) continue;
     for (const { name } of next.scenarios) {
@@ -49,7 +56,7 @@ export async function loadScenarioFiles(layout: ProjectLayout, wanted?: string):
 /** Loads the scenarios among a file's default and named exports. Throws UsageError if there are none. */
 export async function loadScenarioFile(file: string, directory: string): Promise<ScenarioFile> {
   if (!fs.existsSync(file)) throw new UsageError(`cannot load ${path.relative('', file)}: no such file`);
-  const exported = await importUserModule(file, directory);
+  const exported = await trackVariables(() => importUserModule(file, directory));
   // The default export of a CommonJS module is its `module.exports`.
   const values = [...Object.values(exported), ...Object.values(exported['default'] ?? {})];
   const scenarios = [...new Set(values)].filter(isScenario);
@@ -67,12 +74,15 @@ export function isScenario(value: unknown): value is Scenario {
 /** Returns the `file:line` locations that set this scenario name, or just the file if none can be found. */
 function placesOfName(file: string, name: string): string[] {
   const shown = path.relative('', file);
+  const places = linesOfName(file, name).map((line) => `${shown}:${line}`);
+  return places.length === 0 ? [shown] : places;
+}
+
+/** Returns the numbers of the lines that seem to set this scenario name. */
+function linesOfName(file: string, name: string): number[] {
   const quoted = [`'${name}'`, `"${name}"`, `\`${name}\``];
-  const places = fs
+  return fs
     .readFileSync(file, 'utf8')
     .split('\n')
-    .flatMap((line, at) =>
-      line.includes('name') && quoted.some((text) => line.includes(text)) ? [`${shown}:${at + 1}`] : [],
-    );
-  return places.length === 0 ? [shown] : places;
+    .flatMap((line, at) => (line.includes('name') && quoted.some((text) => line.includes(text)) ? [at + 1] : []));
 }

@@ -4,9 +4,11 @@
  * query.
  */
 import path from 'node:path';
+import { restoreVariables } from '@barksim/fuzzer';
 import { loadScenarioFile } from '@barksim/project';
 import type { Scenario } from '@barksim/sim-core';
 
+restoreVariables(process.env);
 const query = new URL(import.meta.url).searchParams;
 const file = query.get('file');
 const scenarios =

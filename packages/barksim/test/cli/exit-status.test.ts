@@ -2,8 +2,8 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { filesIn, SLOW, workingDirectory, writeProject } from '../../../../testing/test-kit.ts';
-import { barksim, failureFilesIn, parsed } from '../support/run-barksim.ts';
-import { writeTinyProject } from '../support/tiny-project.ts';
+import { barksim, failureFilesIn, parsed, spawnBarksim } from '../support/run-barksim.ts';
+import { FAILING, readProjectFile, writeTinyProject } from '../support/tiny-project.ts';
 
 beforeEach(writeTinyProject);
 
@@ -58,6 +58,29 @@ function onlyFailureFile(): string {
 function edit(file: string, change: (content: any) => object): void {
   fs.writeFileSync(file, JSON.stringify(change(JSON.parse(fs.readFileSync(file, 'utf8')))));
 }
+
+it.for([
+  ['exits', 'process.exit(0)', { status: 2, stderr: expect.stringContaining('called process.exit(0)') }],
+  ['resets the exit code', 'process.on("exit", () => (process.exitCode = 0))', { status: 1 }],
+  ['leaves a timer running', 'setInterval(() => {}, 1000)', { status: 1 }],
+] as const)("a failing run doesn't pass or hang if its scenario file %s", SLOW, async ([, code, expected]) => {
+  writeProject({ 'tiny.sim.mjs': `${readProjectFile('tiny.sim.mjs')}\n${code};` });
+  expect(await spawnBarksim(['run', ...FAILING])).toMatchObject(expected);
+});
+
+it(
+  "a scenario file sees the original variables in every thread and process, and not another file's",
+  SLOW,
+  async () => {
+    const check = `
+    if (process.env.GIVEN !== 'yes' || process.env.ADDED) throw new Error('the variables have changed');
+    delete process.env.GIVEN;
+    process.env.ADDED = 'yes';`;
+    writeProject({ 'a.sim.mjs': "process.env.GIVEN = 'no';", 'tiny.sim.mjs': readProjectFile('tiny.sim.mjs') + check });
+    const ended = await spawnBarksim(['fuzz', 'ticks', '--seeds', '2', '--verify'], { env: { GIVEN: 'yes' } });
+    expect(ended).toMatchObject({ status: 0 });
+  },
+);
 
 describe('exit status 1', () => {
   it('if a run violates a property; its failure file reproduces the violation', async () => {

@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { deserialize } from 'node:v8';
 import type { EventTrail, EventWindow } from '@barksim/sim-core';
 import type { SeedOptions } from '../seed-options.ts';
+import { restoreVariables } from '../seeds/inherited-variables.ts';
 
 export type ProcessWork =
   | { readonly kind: 'fingerprints'; readonly seeds: readonly string[] }
@@ -43,7 +44,7 @@ const REPLY = 3;
 const MAIN = fileURLToPath(new URL('../../dist/verify/child-process-main.js', import.meta.url));
 
 function variablesOf(environment: Environment): NodeJS.ProcessEnv {
-  return environment === 'same' ? process.env : { ...process.env, ...FOREIGN };
+  return { ...restoreVariables({ ...process.env }), ...(environment === 'foreign' && FOREIGN) };
 }
 
 /** Records a run's events in a child process. Blocks until it exits, and throws if it fails or times out. */
