@@ -25,7 +25,7 @@ export function addDestroyHook(guest: Guest, hook: AsyncHook, onDestroy: OnDestr
 
 /**
  * Assumes that Node's library calls `queueDestroyAsyncId` for each resource that ends, as long as a `destroy` hook is
- * enabled. Native code doesn't, so the hooks aren't called for native handles or garbage-collected promises.
+ * enabled. Native code doesn't, so the hooks aren't called for native objects or garbage-collected promises.
  */
 export function destroyQueueReplacement(): readonly [owner: object, values: object] {
   const asyncWrap = internalBinding('async_wrap');

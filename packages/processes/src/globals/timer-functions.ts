@@ -29,7 +29,7 @@ function setImmediate(callback: unknown, ...args: unknown[]): unknown {
 
 const clear = (timer: unknown): void => currentGuest().timers.clear(timer);
 
-/** Creates a separate function each time, so that the three `clear…` functions can have different names. */
+/** Creates a function that clears either immediates or timers. Each `clear…` needs its own, to have its own name. */
 function createClear(isForImmediates: boolean): typeof clear {
   return function (timer) {
     if (timer instanceof Immediate === isForImmediates) clear(timer);

@@ -1,7 +1,7 @@
 import { AsyncResource } from 'node:async_hooks';
 import type { Guest } from './guest.ts';
 
-/** The types of async resources that call back on I/O, and so can serve one caller after another. */
+/** The types of async resources that call back when I/O happens. */
 const HANDLE_TYPES = [
   'FSEVENTWRAP',
   'MESSAGEPORT',

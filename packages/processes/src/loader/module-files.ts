@@ -97,8 +97,7 @@ export class ModuleFiles {
   resolve(specifier: string, importer: string, by: ResolvedBy): string {
     const request = toRequest(specifier, by);
     const file = this.#find(toHostPackage(request.replace(DIRECTORY_END, '$&/')), importer, by);
-    if (file !== undefined) this.#checkExactName(request, importer, file, by);
-    if (file !== undefined) return file;
+    if (file !== undefined) return this.#checkExactName(request, importer, file, by);
     // An entry file has no importer, so it is resolved relative to itself.
     const origin = specifier === importer ? '' : ` imported from ${importer}`;
     throw this.#explainMissing(`Cannot find module '${specifier}'${origin}`, request, importer, by);
@@ -124,16 +123,22 @@ export class ModuleFiles {
 
   /**
    * Node.js needs the full file name in an import, and only tries a few extensions for `require`. TypeScript loaders
-   * try them all, even in JavaScript files.
+   * try them all, even in JavaScript files. Returns the file that Node.js would load, or throws.
    */
-  #checkExactName(request: string, importer: string, found: string, by: ResolvedBy): void {
-    if (by === 'require' && !hasAddedExtension(found)) return;
-    if (!/^\.\.?\//.test(request) || this.#hasTypeScriptLoader || isTypeScript(importer)) return;
-    if (path.basename(request) === path.basename(found)) return;
+  #checkExactName(request: string, importer: string, found: string, by: ResolvedBy): string {
+    if (by === 'require' && !hasAddedExtension(found)) return found;
+    // An entry file is its own importer.
+    const isChecked =
+      /^\.\.?\//.test(request) || (by === 'require' && path.isAbsolute(request) && request !== importer);
+    if (!isChecked || this.#hasTypeScriptLoader || isTypeScript(importer)) return found;
+    if (path.basename(request) === path.basename(found)) return found;
     // A symbolic link can have a different name from its target.
     const target = targetOf(request, importer);
     const status = fs.statSync(target, { throwIfNoEntry: false });
-    if (status?.isFile() === true || (by === 'require' && fs.existsSync(`${target}/package.json`))) return;
+    if (status?.isFile() === true) return found;
+    const inFolder = by === 'require' && status !== undefined ? this.#find(`${request}/`, importer, by) : undefined;
+    if (inFolder !== undefined && (!hasAddedExtension(inFolder) || fs.existsSync(`${target}/package.json`)))
+      return inFolder;
     const error = new Error(
       `Cannot find module '${request}' imported from ${importer}: expected the full file name of ${found}`,
     );
@@ -200,8 +205,9 @@ export class ModuleFiles {
     const { project, options } = this.#guest;
     // An importer on the simulated disk, such as `/tmp/a.js`, has no real directory to resolve from.
     const isReal = this.#found.has(importer) || project.isWritable(importer) || project.has(path.dirname(importer));
-    // The project's packages aren't visible from there.
-    if (!isReal && !PATH.test(request) && fs.existsSync(path.dirname(importer))) return undefined;
+    // Only a link can lead from there to the project's packages.
+    const isCutOff = !isReal && !PATH.test(request) && !hasLinks(this.#guest) && fs.existsSync(path.dirname(importer));
+    if (isCutOff) return undefined;
     // A build's entry file can be outside its package.
     const main = options.build === undefined ? options.file : `${options.packageDirectory}/package.json`;
     // A package outside the project might be given the path of a project file.

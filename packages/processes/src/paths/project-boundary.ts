@@ -6,8 +6,8 @@ import { toSimulatedPath } from './paths.ts';
 
 /**
  * Returns the outermost repository or package that contains a directory, which may be the directory itself. The search
- * stops at a repository that another one ignores, and a repository that ignores the package only counts if it's a
- * package too.
+ * stops at a repository that an outer one ignores. A repository that ignores the package is skipped, unless it has a
+ * `package.json`.
  */
 export function findProjectRoot(directory: string): string | undefined {
   let root: string | undefined;

@@ -50,13 +50,15 @@ describe('like Node.js', () => {
   it('only lets `require` omit the extensions that Node.js tries', () =>
     expectLikeNode({
       'main.cjs': `
-        for (const name of ['./a', './a.cjs', './b', './b.js', './c', './d', 'node:nothing'])
-          try { console.log(name, typeof require.resolve(name)); } catch ({ code }) { console.log(name, code); }`,
+        for (const name of ['./a', './a.cjs', './b', './b.js', './c', './d', './e', 'node:nothing'])
+          try { console.log(name, require.resolve(name).slice(-5)); } catch ({ code }) { console.log(name, code); }`,
       'a.cjs': '',
       'b.ts': '',
       'c/index.mjs': '',
       'd/package.json': '{ "main": "main.cjs" }',
       'd/main.cjs': '',
+      'e.cjs': '',
+      'e/index.js': '',
     }));
 
   it("doesn't find the project's packages from another folder", () =>
