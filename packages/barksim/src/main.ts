@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 /** The `barksim` program. */
 import { Console } from 'node:console';
+import { syncBuiltinESMExports } from 'node:module';
 import { projectOfProcess } from '@barksim/project';
 import { findUserErrorLocation } from '@barksim/sim-core/built-in-sources';
 import { runCommandLine } from './command-line.ts';
@@ -14,24 +15,27 @@ const terminal = createTerminal(process, process.env, findCommandName(process.en
 
 /** How long a finished command waits for whatever the user's modules have left running, such as a connection pool. */
 const LINGER_MILLIS = 2_000;
-/** Node's exit code when there is nothing left to do, but a top-level await is still pending. */
-const UNSETTLED_AWAIT = 13;
 
-/** Sets the exit status in the last `exit` listener, so that one in the user's code can't override it. */
-function setStatus(status: ExitStatus): void {
+let status: ExitStatus | undefined;
+
+/** Also sets the exit code in an `exit` listener, which runs after any that the user's code has added. */
+function setStatus(newStatus: ExitStatus): void {
+  status = newStatus;
   process.exitCode = status;
-  process.off('exit', reportEarlyExit).on('exit', () => (process.exitCode = status));
+  process.on('exit', () => (process.exitCode = status));
 }
 
-function reportEarlyExit(code: number): void {
-  const isStuck = code === UNSETTLED_AWAIT;
-  const problem = isStuck
-    ? 'the command is waiting for a promise that can never settle'
-    : `your scenario or one of its imports called process.exit(${code}) before the command finished`;
-  printProblem(terminal, problem);
-  process.exitCode = isStuck ? EXIT.harness : EXIT.usage;
-}
-process.on('exit', reportEarlyExit);
+// The user's code runs in this process, but mustn't choose its exit status.
+const exit = process.exit.bind(process);
+process.exit = (code) => {
+  if (status === undefined) {
+    const call = `process.exit(${code ?? ''})`;
+    printProblem(terminal, `your scenario or one of its imports called ${call} before the command finished`);
+    setStatus(EXIT.usage);
+  }
+  return exit(status);
+};
+syncBuiltinESMExports();
 
 // By default Node.js would exit with 1, which looks like a violation.
 process.on('uncaughtException', (error) => {

@@ -57,10 +57,14 @@ function wakeThreadPool(): void {
 
 function enter({ directory, env, cache }: Project): void {
   if (directory !== process.cwd()) process.chdir(directory);
-  const wanted = cache === undefined ? env : { ...env, BARKSIM_CACHE: cache };
+  setVariables(cache === undefined ? env : { ...env, BARKSIM_CACHE: cache });
+  announceProjectChange();
+}
+
+/** Makes `process.env` equal to `wanted`. */
+export function setVariables(wanted: Readonly<NodeJS.ProcessEnv>): void {
   for (const name of Object.keys({ ...process.env, ...wanted })) {
     if (wanted[name] === undefined) delete process.env[name];
     else if (process.env[name] !== wanted[name]) process.env[name] = wanted[name];
   }
-  announceProjectChange();
 }

@@ -8,6 +8,7 @@ import type { Scenario } from '@barksim/sim-core';
 import { UsageError } from './usage-error.ts';
 import { importUserModule } from './import-user-module.ts';
 import type { ProjectLayout } from './layout.ts';
+import { setVariables } from './project.ts';
 
 onProjectChange(forgetVariables);
 
@@ -34,6 +35,7 @@ export async function loadScenarioFiles(layout: ProjectLayout, wanted?: string):
   const files = findScenarioFiles(layout);
   // Start with the likeliest file, so that it loads before the others can change `process.env`.
   const likely = wanted === undefined ? [] : files.filter((file) => linesOfName(file, wanted).length > 0);
+  let afterWanted: NodeJS.ProcessEnv | undefined;
   for (const file of new Set([...likely, ...files])) {
     const next = await loadScenarioFile(file, layout.directory).catch((error) => void errors.push(error));
     if (next === undefined) continue;
@@ -48,7 +50,10 @@ export async function loadScenarioFiles(layout: ProjectLayout, wanted?: string):
       fileOf.set(name, next.file);
     }
     loaded.push(next);
+    if (wanted !== undefined && fileOf.has(wanted)) afterWanted ??= { ...process.env };
   }
+  // Worker threads only load the wanted file, so undo what the later files have done to the variables.
+  if (afterWanted !== undefined) await trackVariables(async () => setVariables(afterWanted));
   if (errors.length > 0 && (wanted === undefined || !fileOf.has(wanted))) throw errors[0];
   return loaded;
 }

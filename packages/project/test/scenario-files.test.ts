@@ -42,6 +42,18 @@ it('respects the path and decorator settings in tsconfig.json', async () => {
   expect(await loadNames()).toEqual(['renamed']);
 });
 
+it("keeps the wanted file's changes to the environment, but not those of the other files", async () => {
+  writeProject({
+    'a.sim.mjs': `process.env.LEVEL = 'a'; export default ${scenarioText('a')};`,
+    'b.sim.mjs': `process.env.LEVEL ??= 'b'; export default ${scenarioText('b')};`,
+  });
+  const level = await inProject(async (directory) => {
+    await compiled.loadScenarioFiles(await compiled.findLayout(directory), 'b');
+    return process.env['LEVEL'];
+  });
+  expect(level).toBe('b');
+});
+
 it('skips a broken file only if another one has the wanted scenario', async () => {
   writeProject({ 'a.sim.ts': 'throw 7;', 'b.sim.ts': `export default ${scenarioText('b')};` });
   expect(await loadNames('b')).toEqual(['b']);

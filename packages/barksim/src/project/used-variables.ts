@@ -32,7 +32,7 @@ export async function recordVariables<Result>(load: () => Promise<Result>): Prom
       const reader = findReader();
       const isListing = trap === 'getOwnPropertyDescriptor';
       if (isListing ? listsForUser(reader) : reader !== 'runtime') read.add(name);
-      if (reader === 'user' && !isListedByUser) readByName.add(name);
+      if (reader === 'user' && !isListedByUser && env[name] === initial[name]) readByName.add(name);
     }
     return Reflect[trap](env, name);
   };
@@ -63,7 +63,7 @@ export async function recordVariables<Result>(load: () => Promise<Result>): Prom
     const result = await load();
     Object.assign(used, hashAll(read));
     // A value that was set while loading, such as a temporary directory, may differ between shards on purpose.
-    const named = [...readByName].filter((name) => env[name] === initial[name]);
+    const named = [...readByName].filter((name) => name in initial || !(name in env));
     return [result, { present: Object.keys(initial).sort(), used, named }];
   } finally {
     afterLoading = hashAll(Object.keys(env));

@@ -62,6 +62,7 @@ function edit(file: string, change: (content: any) => object): void {
 it.for([
   ['exits', 'process.exit(0)', { status: 2, stderr: expect.stringContaining('called process.exit(0)') }],
   ['resets the exit code', 'process.on("exit", () => (process.exitCode = 0))', { status: 1 }],
+  ['exits from a listener', 'process.on("exit", () => process.exit(0))', { status: 1 }],
   ['leaves a timer running', 'setInterval(() => {}, 1000)', { status: 1 }],
 ] as const)("a failing run doesn't pass or hang if its scenario file %s", SLOW, async ([, code, expected]) => {
   writeProject({ 'tiny.sim.mjs': `${readProjectFile('tiny.sim.mjs')}\n${code};` });

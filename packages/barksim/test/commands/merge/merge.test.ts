@@ -158,7 +158,7 @@ it('a shard starts over after a change to a variable that a library reads when i
 it.for([
   [
     "doesn't pass",
-    "execSync('exit'); process.env.MODE",
+    "execSync('exit'); process.env.MODE += '!'",
     { status: 2, stdout: expect.stringMatching(/values\s+of\s+\$MODE/) },
   ],
   ['warns', 'process.env.OWN ??= String(process.pid)', { status: 0, stderr: expect.stringContaining('$OWN') }],
