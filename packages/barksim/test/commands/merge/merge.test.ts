@@ -122,7 +122,7 @@ it.for([
 
 it('a shard starts over after a change to an ignored env file that the scenario loads', SLOW, async () => {
   writeProject({
-    'more.sim.mjs': 'if (!process.env.LIMIT) process.loadEnvFile();',
+    'tiny.sim.mjs': `${readProjectFile('tiny.sim.mjs')} if (!process.env.LIMIT) process.loadEnvFile();`,
     '.gitignore': '.env',
     '.env': 'LIMIT=1',
   });
@@ -164,7 +164,8 @@ it.for([
   ['warns', 'process.env.OWN ??= String(process.pid)', { status: 0, stderr: expect.stringContaining('$OWN') }],
   ['warns', '({ ...process.env })', { status: 0, stderr: expect.stringContaining('values of $JOB, $MODE.') }],
 ] as const)('%s if shards had different values for %s', SLOW, async ([, read, expected]) => {
-  writeProject({ 'more.sim.mjs': `import { execSync } from 'node:child_process'; ${read};` });
+  const scenario = readProjectFile('tiny.sim.mjs');
+  writeProject({ 'tiny.sim.mjs': `import { execSync } from 'node:child_process'; ${scenario} ${read};` });
   for (const MODE of ['1', '2'])
     await spawnBarksim(['fuzz', 'ticks', '--seeds', '2', '--shard', `${MODE}/2`, '--out', 'a'], {
       env: { JOB: MODE, MODE },
