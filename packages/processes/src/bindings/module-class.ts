@@ -83,14 +83,20 @@ export function createCommonJs(system: ModuleSystem): CommonJs {
   ): string {
     const importerIn = (directory: string): string => path.resolve(system.process.cwd(), directory, 'noop.js');
     const importers = options?.paths?.map(importerIn) ?? [parent?.filename ?? importerIn('.')];
+    const [first = importerIn('.'), ...others] = importers;
+    const inFolders = (folders: readonly string[]) =>
+      folders.map((folder) => [path.resolve(folder, request), first] as const);
+    const isPackage = options?.paths === undefined && !/^[./#]/.test(request) && !system.isBuiltin(request);
+    const { before, after } = findAddedFolders(isPackage ? parent?.paths : undefined);
+    const usual = [first, ...others].map((importer) => [request, importer] as const);
     let firstError: unknown;
-    for (const importer of importers.length === 0 ? [importerIn('.')] : importers) {
+    for (const [name, importer] of [...inFolders(before), ...usual, ...inFolders(after)]) {
       // The loader already tries the first three extensions. Any others were registered by the program.
       for (const extension of ['', ...Object.keys(Module._extensions).slice(3)]) {
         try {
-          return system.resolve(request + extension, importer);
+          return system.resolve(name + extension, importer);
         } catch (error) {
-          firstError ??= error;
+          if (name === request) firstError ??= error;
         }
       }
     }
@@ -208,6 +214,13 @@ function parseJson(text: string, file: string): unknown {
   } catch (error) {
     throw new SyntaxError(`${file}: ${(error as Error).message}`);
   }
+}
+
+/** Returns the folders that the program has added to `module.paths`, before and after the first `node_modules`. */
+function findAddedFolders(paths: readonly string[] = []): Record<'before' | 'after', readonly string[]> {
+  const isUsual = (folder: string): boolean => folder.endsWith('/node_modules');
+  const start = Math.max(0, paths.findIndex(isUsual));
+  return { before: paths.slice(0, start), after: paths.slice(start).filter((folder) => !isUsual(folder)) };
 }
 
 function nodeModulePaths(from: string): string[] {

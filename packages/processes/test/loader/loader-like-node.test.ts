@@ -69,6 +69,20 @@ describe('like Node.js', () => {
       'node_modules/mine/index.js': 'module.exports = 1',
     }));
 
+  it('searches the folders that the program has added to module.paths', () =>
+    expectLikeNode({
+      'main.cjs': `
+        module.paths.unshift(__dirname + '/first');
+        module.paths.push(__dirname + '/last');
+        console.log(require('a'), require('b'), require('c'));
+        try { require('d'); } catch ({ code }) { console.log(code); }`,
+      'first/a.js': 'module.exports = "first"',
+      'node_modules/a.js': 'module.exports = "installed"',
+      'node_modules/b.js': 'module.exports = "installed"',
+      'last/b.js': 'module.exports = "last"',
+      'last/c/index.js': 'module.exports = "last"',
+    }));
+
   it('follows the symbolic links that the program has created', () =>
     expectLikeNode({
       'main.cjs': `
