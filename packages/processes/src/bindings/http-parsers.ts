@@ -4,6 +4,7 @@
  *
  * Assumes that Node.js takes every parser from its free list with `alloc`, and returns it with `free`.
  */
+import type { Socket } from 'node:net';
 import { realModule } from '../confinement/modules.ts';
 import { currentGuest } from '../guest/current-guest.ts';
 import type { Guest, GuestHandle } from '../guest/guest.ts';
@@ -11,7 +12,9 @@ import { memoize } from '../memoize.ts';
 import { assumeMembers } from '../node-internals/private-parts.ts';
 
 interface Parser {
+  readonly socket: (Socket & { readonly server?: object | null }) | null;
   close(): void;
+  [callback: number]: (body: Buffer) => void;
 }
 
 interface FreeList {
@@ -24,6 +27,24 @@ interface FreeList {
 export const parserList: FreeList = realModule('_http_common').parsers;
 assumeMembers('_http_common.parsers', parserList, 'ctor', 'alloc', 'free');
 
+const { HTTPParser } = realModule('_http_common');
+assumeMembers('HTTPParser', HTTPParser, 'kOnBody');
+
+/**
+ * A real server's parser reads from its socket directly, so ticks and promise reactions run after each part of a body,
+ * before the request is complete. That decides, for example, which async context its `end` event has.
+ */
+function runTicksAfterBody(parser: Parser, guest: Guest): void {
+  const onBody = parser[HTTPParser.kOnBody]!;
+  parser[HTTPParser.kOnBody] = (body) => {
+    onBody.call(parser, body);
+    const { socket } = parser;
+    // A tick could pass on any data that the socket still holds, but the parser isn't reentrant.
+    const isDrained = socket?.readableLength === 0 && !('encrypted' in socket);
+    if (isDrained && socket.server) guest.enter(() => {});
+  };
+}
+
 const poolOf = memoize((guest: Guest) => new ParserPool(guest), new WeakMap());
 const poolsByParser = new WeakMap<Parser, ParserPool>();
 
@@ -31,13 +52,16 @@ class ParserPool implements GuestHandle {
   readonly keepsRunning = false;
   readonly unused: Parser[] = [];
   readonly #all: Parser[] = [];
+  readonly #guest: Guest;
 
   constructor(guest: Guest) {
+    this.#guest = guest;
     guest.handles.add(this);
   }
 
   create(): Parser {
     const parser = parserList.ctor();
+    runTicksAfterBody(parser, this.#guest);
     this.#all.push(parser);
     poolsByParser.set(parser, this);
     return parser;

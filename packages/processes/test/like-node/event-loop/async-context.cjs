@@ -36,6 +36,18 @@ const web = http
     web.close();
   });
 
+// A request's `end` event comes from the parser, and so loses the context that the handler has set.
+const upload = http.createServer((request, response) =>
+  storage.run('handler', () => watch('upload', request.resume(), 'end').on('end', () => response.end())),
+);
+upload.listen(0, () =>
+  http
+    .request({ port: upload.address().port, method: 'POST' }, (response) =>
+      response.resume().on('end', () => upload.close()),
+    )
+    .end('body'),
+);
+
 storage.run('caller', () => {
   watch('refused', http.get('http://127.0.0.1:1'), 'error');
   execFile(process.execPath, ['-e', '0'], () => see('execFile'));
