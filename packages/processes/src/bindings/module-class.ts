@@ -85,9 +85,13 @@ export function createCommonJs(system: ModuleSystem): CommonJs {
     const importers = options?.paths?.map(importerIn) ?? [parent?.filename ?? importerIn('.')];
     const [first = importerIn('.'), ...others] = importers;
     const inFolders = (folders: readonly string[]) =>
-      folders.map((folder) => [path.resolve(folder, request), first] as const);
+      folders.map((folder) =>
+        folder.endsWith('/node_modules')
+          ? ([request, importerIn(path.dirname(folder))] as const)
+          : ([path.resolve(folder, request), first] as const),
+      );
     const isPackage = options?.paths === undefined && !/^[./#]/.test(request) && !system.isBuiltin(request);
-    const { before, after } = findAddedFolders(isPackage ? parent?.paths : undefined);
+    const { before, after } = findAddedFolders(isPackage ? parent : undefined);
     const usual = [first, ...others].map((importer) => [request, importer] as const);
     let firstError: unknown;
     for (const [name, importer] of [...inFolders(before), ...usual, ...inFolders(after)]) {
@@ -96,6 +100,7 @@ export function createCommonJs(system: ModuleSystem): CommonJs {
         try {
           return system.resolve(name + extension, importer);
         } catch (error) {
+          if (extension === '' && (error as NodeJS.ErrnoException).code !== 'MODULE_NOT_FOUND') throw error;
           if (name === request) firstError ??= error;
         }
       }
@@ -216,9 +221,11 @@ function parseJson(text: string, file: string): unknown {
   }
 }
 
-/** Returns the folders that the program has added to `module.paths`, before and after the first `node_modules`. */
-function findAddedFolders(paths: readonly string[] = []): Record<'before' | 'after', readonly string[]> {
-  const isUsual = (folder: string): boolean => folder.endsWith('/node_modules');
+/** Returns the folders that the program has added to `module.paths`, before and after the first usual one. */
+function findAddedFolders(module?: CommonJsModule | null): Record<'before' | 'after', readonly string[]> {
+  const paths = (module?.paths ?? []).filter((folder) => typeof folder === 'string');
+  const isUsual = (folder: string): boolean =>
+    folder.endsWith('/node_modules') && module?.filename?.startsWith(folder.slice(0, -'node_modules'.length)) !== false;
   const start = Math.max(0, paths.findIndex(isUsual));
   return { before: paths.slice(0, start), after: paths.slice(start).filter((folder) => !isUsual(folder)) };
 }

@@ -73,12 +73,13 @@ describe('like Node.js', () => {
     expectLikeNode({
       'main.cjs': `
         module.paths.unshift(__dirname + '/first');
-        module.paths.push(__dirname + '/last');
-        console.log(require('a'), require('b'), require('c'));
+        module.paths.push(__dirname + '/last', __dirname + '/vendor/node_modules');
+        console.log(require('a'), require('b'), require('c'), require('e'));
         try { require('d'); } catch ({ code }) { console.log(code); }`,
       'first/a.js': 'module.exports = "first"',
       'node_modules/a.js': 'module.exports = "installed"',
       'node_modules/b.js': 'module.exports = "installed"',
+      'vendor/node_modules/e.js': 'module.exports = "vendored"',
       'last/b.js': 'module.exports = "last"',
       'last/c/index.js': 'module.exports = "last"',
     }));
