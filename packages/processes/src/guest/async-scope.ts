@@ -4,6 +4,7 @@ import type { Guest } from './guest.ts';
 /** The types of async resources that call back when I/O happens. */
 const HANDLE_TYPES = [
   'FSEVENTWRAP',
+  'HTTP2SESSION',
   'MESSAGEPORT',
   'PIPEWRAP',
   'PROCESSWRAP',
@@ -15,7 +16,13 @@ const HANDLE_TYPES = [
 ] as const;
 
 /** Node's name for a kind of async resource. */
-export type ResourceType = (typeof HANDLE_TYPES)[number] | 'FSREQCALLBACK' | 'Immediate' | 'Timeout' | 'WORK';
+export type ResourceType =
+  | (typeof HANDLE_TYPES)[number]
+  | 'FSREQCALLBACK'
+  | 'HTTP2STREAM'
+  | 'Immediate'
+  | 'Timeout'
+  | 'WORK';
 
 export function isHandleType(type: string): boolean {
   return (HANDLE_TYPES as readonly string[]).includes(type);

@@ -1,7 +1,7 @@
 /** The handle for an HTTP/2 stream. Replaces the native `Http2Stream`. */
-import { AsyncResource } from 'node:async_hooks';
 import { ERROR, type Field } from '@barksim/wire/http2';
 import { errnoOf } from '../../errors/system-error.ts';
+import { AsyncScope } from '../../guest/async-scope.ts';
 import type { ResponseListener } from '../../guest/guest-listener.ts';
 import type { AfterFields } from '../../http2/frame-sender.ts';
 import { valueOf } from '../../http2/incoming-message.ts';
@@ -31,13 +31,13 @@ export function unpackFields([text, count]: PackedFields): Field[] {
 }
 
 export class Http2StreamHandle extends StreamHandle {
+  /** The async context that the stream was created in, which its listeners run in. */
+  readonly scope: AsyncScope;
   readonly #driver: SessionDriver;
   readonly #stream: Stream;
   /** All of the session's stream handles that haven't been destroyed. */
   readonly #handles: Map<Stream, Http2StreamHandle>;
   readonly #pendingWrites = new Set<PendingRequest>();
-  /** Runs the stream's listeners in the async context that the stream was created in. */
-  readonly #context = new AsyncResource('HTTP2STREAM');
   #isReading = false;
   /** Bytes received while the program wasn't reading. They still count against the flow control window. */
   #unreadBytes = 0;
@@ -49,6 +49,7 @@ export class Http2StreamHandle extends StreamHandle {
 
   constructor(driver: SessionDriver, stream: Stream, handles: Map<Stream, Http2StreamHandle>) {
     super();
+    this.scope = new AsyncScope(driver.guest, 'HTTP2STREAM');
     this.#driver = driver;
     this.#stream = stream;
     this.#handles = handles.set(stream, this);
@@ -87,13 +88,9 @@ export class Http2StreamHandle extends StreamHandle {
   // Reading.
 
   receive(bytes: Buffer): void {
-    this.#driver.call(() => this.passOnData(bytes));
+    this.#driver.call(() => this.passOnData(bytes), this.scope);
     if (this.#isReading) this.#driver.sender.consume(this.#stream, bytes.length);
     else this.#unreadBytes += bytes.length;
-  }
-
-  override callOnRead(bytesOrError: number, buffer?: ArrayBuffer): Uint8Array | undefined {
-    return this.#context.runInAsyncScope(() => super.callOnRead(bytesOrError, buffer));
   }
 
   readStart(): number {

@@ -48,7 +48,8 @@ export class NodeCallbacks implements SessionEvents {
 
   #call(name: (typeof CALLBACKS)[number], args: readonly unknown[], self: object = this.#handle): unknown {
     let result: unknown;
-    this.#handle.driver.call(() => (result = this.#functions[CALLBACKS.indexOf(name)]!.apply(self, args)));
+    const scope = self instanceof Http2StreamHandle ? self.scope : undefined;
+    this.#handle.driver.call(() => (result = this.#functions[CALLBACKS.indexOf(name)]!.apply(self, args)), scope);
     return result;
   }
 
@@ -79,7 +80,7 @@ export class NodeCallbacks implements SessionEvents {
   onDataEnd(stream: Stream): void {
     const handle = this.#handle.streamHandles.get(stream);
     handle?.noteRequestEnd();
-    this.#handle.driver.call(() => handle?.callOnRead(errnoOf('EOF')));
+    this.#handle.driver.call(() => handle?.callOnRead(errnoOf('EOF')), handle?.scope);
   }
 
   onTrailersDue(stream: Stream): void {

@@ -3,6 +3,7 @@
  * immediate after each call from the program. The order of events depends on this timing.
  */
 import { ERROR } from '@barksim/wire/http2';
+import { AsyncScope } from '../../guest/async-scope.ts';
 import type { Guest } from '../../guest/guest.ts';
 import { FrameReceiver } from '../../http2/frame-receiver.ts';
 import { FrameSender } from '../../http2/frame-sender.ts';
@@ -19,6 +20,7 @@ export class SessionDriver {
   writeCount = 0;
   readonly #receiver: FrameReceiver;
   readonly #onFlushed: () => void;
+  readonly #scope: AsyncScope;
   #socket: StreamHandle | undefined = undefined;
   #isFlushScheduled = false;
   /** True from the start of a flush until the socket accepts the bytes. */
@@ -31,6 +33,7 @@ export class SessionDriver {
 
   constructor(guest: Guest, session: Session, onFlushed: () => void) {
     this.guest = guest;
+    this.#scope = new AsyncScope(guest, 'HTTP2SESSION');
     this.session = session;
     this.sender = new FrameSender(session);
     this.#receiver = new FrameReceiver(session, this.sender);
@@ -52,18 +55,11 @@ export class SessionDriver {
   }
 
   /** Calls JavaScript the way native code does: ticks and microtasks run right afterward, unless the call is nested. */
-  call(callback: () => void): void {
-    if (this.#isAtTop) {
-      this.#isAtTop = false;
-      this.guest.enter(callback);
-      this.#isAtTop = true;
-      return;
-    }
-    try {
-      if (!this.guest.isDead) callback();
-    } catch (error) {
-      this.guest.fail(error, 'uncaughtException');
-    }
+  call(callback: () => void, scope = this.#scope): void {
+    if (!this.#isAtTop) return scope.call(callback);
+    this.#isAtTop = false;
+    scope.enter(callback);
+    this.#isAtTop = true;
   }
 
   callLater(callback: () => void): void {

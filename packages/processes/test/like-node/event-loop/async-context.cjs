@@ -3,6 +3,7 @@ const { execFile } = require('node:child_process');
 const dgram = require('node:dgram');
 const fs = require('node:fs');
 const http = require('node:http');
+const http2 = require('node:http2');
 const net = require('node:net');
 const { Worker } = require('node:worker_threads');
 
@@ -47,6 +48,23 @@ upload.listen(0, () =>
     )
     .end('body'),
 );
+
+storage.run('HTTP/2 server', () => {
+  const server = http2.createServer().on('stream', (stream) => {
+    see('handler');
+    stream.respond();
+    stream.end('a');
+  });
+  server.listen(0, () => {
+    const session = storage.run('session', () => http2.connect(`http://localhost:${server.address().port}`));
+    session.on('connect', () => {
+      const stream = storage.run('stream', () => session.request());
+      watch('stream', stream, 'response', 'data', 'end', 'close').on('close', () =>
+        session.close(() => server.close()),
+      );
+    });
+  });
+});
 
 storage.run('caller', () => {
   watch('refused', http.get('http://127.0.0.1:1'), 'error');
