@@ -1,6 +1,6 @@
 /**
  * Gives each process its own HTTP parsers, and closes them when it exits. Native code keeps a parser alive until it is
- * closed, which would leak the socket, the process and the whole run.
+ * closed, which would leak the socket, the process and the whole run. The parsers also run ticks where Node's would.
  *
  * Assumes that Node.js takes every parser from its free list with `alloc`, and returns it with `free`.
  */
@@ -10,9 +10,10 @@ import { currentGuest } from '../guest/current-guest.ts';
 import type { Guest, GuestHandle } from '../guest/guest.ts';
 import { memoize } from '../memoize.ts';
 import { assumeMembers } from '../node-internals/private-parts.ts';
+import { ConnectionHandle } from './handles/connection-handle.ts';
 
 interface Parser {
-  readonly socket: (Socket & { readonly server?: object | null }) | null;
+  readonly socket: (Socket & { readonly server?: object | null; readonly _handle?: unknown }) | null;
   close(): void;
   [callback: number]: (body: Buffer) => void;
 }
@@ -39,9 +40,10 @@ function runTicksAfterBody(parser: Parser, guest: Guest): void {
   parser[HTTPParser.kOnBody] = (body) => {
     onBody.call(parser, body);
     const { socket } = parser;
-    // A tick could pass on any data that the socket still holds, but the parser isn't reentrant.
-    const isDrained = socket?.readableLength === 0 && !('encrypted' in socket);
-    if (isDrained && socket.server) guest.enter(() => {});
+    // Node.js stops reading directly once the program listens for the socket's data.
+    if (!socket?.server || socket.listenerCount('data') > 1) return;
+    // If the data came from the socket's buffer, a tick could reenter the parser with more data or with the end.
+    if (socket._handle instanceof ConnectionHandle && socket._handle.isDelivering) guest.enter(() => {});
   };
 }
 

@@ -19,6 +19,8 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
   listener: SocketListener | undefined = undefined;
   /** The stack trace of the `connect` call. */
   stack = '';
+  /** Whether the handle is in the middle of passing data to its socket. */
+  isDelivering = false;
   readonly #guest: Guest;
   #scope: AsyncScope;
   #connection: TcpConnection | undefined;
@@ -118,8 +120,13 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
     while (this.#canPassOn && this.#unread.length > 0) {
       const part = this.#unread.subarray(0, this.#userBuffer?.length ?? this.#unread.length);
       this.#unread = this.#unread.subarray(part.length);
-      if (this.#userBuffer === undefined) this.passOnData(part);
-      else this.#passOnInUserBuffer(part, this.#userBuffer);
+      this.isDelivering = true;
+      try {
+        if (this.#userBuffer === undefined) this.passOnData(part);
+        else this.#passOnInUserBuffer(part, this.#userBuffer);
+      } finally {
+        this.isDelivering = false;
+      }
     }
     if (!this.#canPassOn || this.#lastRead === undefined) return;
     this.#hasReadAll = true;
