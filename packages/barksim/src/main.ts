@@ -18,7 +18,7 @@ const LINGER_MILLIS = 2_000;
 
 let status: ExitStatus | undefined;
 
-/** Also sets the exit code in an `exit` listener, which runs after any that the user's code has added. */
+/** Also sets the exit code in an `exit` listener, to override those that the user's code has added so far. */
 function setStatus(newStatus: ExitStatus): void {
   status = newStatus;
   process.exitCode = status;
@@ -36,6 +36,12 @@ process.exit = (code) => {
   return exit(status);
 };
 syncBuiltinESMExports();
+
+process.on('beforeExit', () => {
+  if (status !== undefined) return;
+  printProblem(terminal, 'the command is waiting for a promise that can never settle');
+  setStatus(EXIT.harness);
+});
 
 // By default Node.js would exit with 1, which looks like a violation.
 process.on('uncaughtException', (error) => {

@@ -69,6 +69,15 @@ it.for([
   expect(await spawnBarksim(['run', ...FAILING])).toMatchObject(expected);
 });
 
+it('a scenario file that fails in a worker thread is a usage error', SLOW, async () => {
+  const code = `
+    import { isMainThread } from 'node:worker_threads';
+    if (!isMainThread) process.nextTick(() => { throw new Error('port in use'); });`;
+  writeProject({ 'tiny.sim.mjs': readProjectFile('tiny.sim.mjs') + code });
+  const stderr = expect.stringMatching(/port in use\.\s+Every worker thread/);
+  expect(await spawnBarksim(['fuzz', 'ticks', '--seeds', '2'])).toMatchObject({ status: 2, stderr });
+});
+
 it(
   "a scenario file sees the original variables in every thread and process, and not another file's",
   SLOW,

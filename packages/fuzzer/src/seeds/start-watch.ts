@@ -73,8 +73,7 @@ export class StartWatch {
       }, CHECK_MILLIS);
     });
     const running = run(shared).catch((error: unknown) => {
-      // An error with a code is about the thread itself, which may have run out of memory.
-      if (phaseOf(shared) !== 'loading' || !(error instanceof Error) || 'code' in error) throw error;
+      if (phaseOf(shared) !== 'loading' || !(error instanceof Error) || isAboutThread(error)) throw error;
       const advice = 'Every worker thread loads the scenario again, so it has to work there too';
       throw new ScenarioError(`${error.message}. ${advice}`);
     });
@@ -83,6 +82,11 @@ export class StartWatch {
       this.#tasks.delete(shared);
     });
   }
+}
+
+/** Whether Node.js has stopped the thread itself, for example because it ran out of memory. */
+function isAboutThread({ code }: NodeJS.ErrnoException): boolean {
+  return String(code).startsWith('ERR_WORKER_');
 }
 
 function startError(phase: Phase, waitedMillis: number): StartError {

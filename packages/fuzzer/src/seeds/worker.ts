@@ -23,7 +23,8 @@ export default async function runTask(task: WorkerTask): Promise<BatchResult> {
   // Set the traps before importing, to catch modules that capture a reference, as in `const { now } = Date`.
   if (task.options.strict === true) setTraps();
   const scenario = await loadScenario(task.catalogUrl, task.scenario);
-  reportPhase(task.phase, 'preparing');
+  // Wait for a turn, so that an asynchronous error, such as a port that is in use, still counts as a loading error.
+  await callFromEventLoop(() => reportPhase(task.phase, 'preparing'));
   const onCheck = (): void => reportProgress(task.watchdog);
   const limit = <Result>(position: number, work: () => Result): Result => {
     reportSeedStart(task.watchdog, position);
