@@ -3,7 +3,7 @@ package main
 import (
 	"encoding/json"
 	"net"
-	"sync/atomic"
+	"syscall"
 	"time"
 )
 
@@ -11,6 +11,8 @@ const (
 	raftPort    = ":7000"
 	peerTimeout = time.Second
 	queueLength = 16
+	// Linux's TCP_USER_TIMEOUT option, which the syscall package doesn't define.
+	tcpUserTimeout = 18
 )
 
 // Transport sends JSON messages over one TCP connection per peer. Delivery is not guaranteed.
@@ -18,8 +20,6 @@ type Transport map[string]*link
 
 type link struct {
 	queue chan Message
-	// Whether the peer has sent anything since the last message to it.
-	wasHeard atomic.Bool
 }
 
 func StartTransport(peers []string) Transport {
@@ -54,28 +54,33 @@ func (t Transport) read(connection net.Conn, receive func(Message)) {
 		if decoder.Decode(&message) != nil {
 			return
 		}
-		t[message.From].wasHeard.Store(true)
 		receive(message)
 	}
 }
 
-// deliver reconnects after an error or a long silence, because TCP's retransmissions back off during a partition.
+// dialer makes a connection fail if its data goes unacknowledged. Otherwise, TCP would retransmit for 15 minutes after
+// a NAT has forgotten the connection, and would back off during a partition.
+var dialer = net.Dialer{
+	Timeout: peerTimeout,
+	Control: func(_, _ string, socket syscall.RawConn) error {
+		return socket.Control(func(fd uintptr) {
+			syscall.SetsockoptInt(int(fd), syscall.IPPROTO_TCP, tcpUserTimeout, int(peerTimeout.Milliseconds()))
+		})
+	},
+}
+
+// deliver reconnects after an error.
 func (l *link) deliver(address string) {
 	var connection net.Conn
-	var expiry time.Time
 	for message := range l.queue {
-		if connection != nil && time.Now().Before(expiry) && json.NewEncoder(connection).Encode(message) == nil {
-			if l.wasHeard.Swap(false) {
-				expiry = time.Now().Add(peerTimeout)
-			}
+		if connection != nil && json.NewEncoder(connection).Encode(message) == nil {
 			continue
 		}
 		if connection != nil {
 			connection.Close()
 		}
-		connection, _ = net.DialTimeout("tcp", address, peerTimeout)
+		connection, _ = dialer.Dial("tcp", address)
 		if connection != nil {
-			expiry = time.Now().Add(peerTimeout)
 			json.NewEncoder(connection).Encode(message)
 		}
 	}
