@@ -1,21 +1,24 @@
 /**
  * Gives each process its own HTTP parsers, and closes them when it exits. Native code keeps a parser alive until it is
- * closed, which would leak the socket, the process and the whole run. The parsers also run ticks where Node's would.
+ * closed, which would leak the socket, the process and the whole run. A server's parser also reads from its handle.
  *
- * Assumes that Node.js takes every parser from its free list with `alloc`, and returns it with `free`.
+ * Assumes that Node.js takes every parser from its free list with `alloc`, and returns it with `free`, and that a
+ * server calls `consume` if the handle has `isStreamBase` set.
  */
-import type { Socket } from 'node:net';
 import { realModule } from '../confinement/modules.ts';
 import { currentGuest } from '../guest/current-guest.ts';
 import type { Guest, GuestHandle } from '../guest/guest.ts';
 import { memoize } from '../memoize.ts';
 import { assumeMembers } from '../node-internals/private-parts.ts';
-import { ConnectionHandle } from './handles/connection-handle.ts';
+import type { StreamHandle } from './handles/stream-handle.ts';
 
 interface Parser {
-  readonly socket: (Socket & { readonly server?: object | null; readonly _handle?: unknown }) | null;
+  execute(bytes: Buffer): number | Error;
+  consume(handle: StreamHandle): void;
+  unconsume(): void;
+  getCurrentBuffer(): Buffer | undefined;
   close(): void;
-  [callback: number]: (body: Buffer) => void;
+  [callback: number]: ((argument: unknown) => void) | null;
 }
 
 interface FreeList {
@@ -29,21 +32,40 @@ export const parserList: FreeList = realModule('_http_common').parsers;
 assumeMembers('_http_common.parsers', parserList, 'ctor', 'alloc', 'free');
 
 const { HTTPParser } = realModule('_http_common');
-assumeMembers('HTTPParser', HTTPParser, 'kOnBody');
+assumeMembers('HTTPParser', HTTPParser, 'kOnBody', 'kOnExecute');
 
 /**
- * A real server's parser reads from its socket directly, so ticks and promise reactions run after each part of a body,
- * before the request is complete. That decides, for example, which async context its `end` event has.
+ * Replaces the native methods with which a server's parser reads from a handle, bypassing the socket's buffer. A paused
+ * request therefore stops all reading, and the server doesn't notice a half-close until the request resumes.
+ *
+ * Ticks and promise reactions run after each part of a body that is read this way, before the request is complete. That
+ * decides, for example, which async context its `end` event has.
  */
-function runTicksAfterBody(parser: Parser, guest: Guest): void {
+function readDirectly(parser: Parser, guest: Guest): void {
+  let source: StreamHandle | undefined;
+  let current: Buffer | undefined;
+  const parse = (bytes: Buffer): void => {
+    current = Buffer.from(new Uint8Array(bytes).buffer);
+    try {
+      const result = parser.execute(current);
+      parser[HTTPParser.kOnExecute]?.(result);
+    } finally {
+      current = undefined;
+    }
+  };
+  parser.consume = (handle) => {
+    source = handle;
+    source.consumer = parse;
+  };
+  parser.unconsume = () => {
+    if (source?.consumer === parse) source.consumer = undefined;
+    source = undefined;
+  };
+  parser.getCurrentBuffer = () => current;
   const onBody = parser[HTTPParser.kOnBody]!;
   parser[HTTPParser.kOnBody] = (body) => {
     onBody.call(parser, body);
-    const { socket } = parser;
-    // Node.js stops reading directly once the program listens for the socket's data.
-    if (!socket?.server || socket.listenerCount('data') > 1) return;
-    // If the data came from the socket's buffer, a tick could reenter the parser with more data or with the end.
-    if (socket._handle instanceof ConnectionHandle && socket._handle.isDelivering) guest.enter(() => {});
+    if (current !== undefined) guest.enter(() => {});
   };
 }
 
@@ -63,7 +85,7 @@ class ParserPool implements GuestHandle {
 
   create(): Parser {
     const parser = parserList.ctor();
-    runTicksAfterBody(parser, this.#guest);
+    readDirectly(parser, this.#guest);
     this.#all.push(parser);
     poolsByParser.set(parser, this);
     return parser;

@@ -12,6 +12,9 @@ import { writeAddress } from './base-handle.ts';
 import { findSocketFile } from './socket-files.ts';
 import { StreamHandle, type PendingRequest, type WriteOutcome } from './stream-handle.ts';
 
+/** The size of libuv's read buffer. */
+const MAX_READ_BYTES = 64 * 1_024;
+
 export class ConnectionHandle extends StreamHandle implements GuestHandle {
   readonly resource = 'TCPSocketWrap';
   readonly hasDescriptor = true;
@@ -19,8 +22,8 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
   listener: SocketListener | undefined = undefined;
   /** The stack trace of the `connect` call. */
   stack = '';
-  /** Whether the handle is in the middle of passing data to its socket. */
-  isDelivering = false;
+  /** Makes an HTTP server's parser read from this handle directly. */
+  override isStreamBase = true;
   readonly #guest: Guest;
   #scope: AsyncScope;
   #connection: TcpConnection | undefined;
@@ -69,11 +72,11 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
       onData: (bytes) => {
         this.listener?.onData(bytes.length);
         this.#unread = Buffer.concat([this.#unread, Buffer.from(bytes, 'latin1')]);
-        this.#scope.call(this.#passOn, this);
+        this.#passOn();
       },
       onEnd: () => {
         this.listener?.onBreak('EOF');
-        this.#scope.call(() => this.#endReading('EOF'));
+        this.#endReading('EOF');
       },
       onError: (code) => {
         this.listener?.onBreak(code);
@@ -115,26 +118,26 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
     scope?.callOnce(() => request.oncomplete(status, this, undefined));
   }
 
-  /** Delivers buffered data for as long as the process keeps reading. */
+  /** Delivers buffered data for as long as the process keeps reading. As in Node.js, ticks run between two reads. */
   #passOn(): void {
-    while (this.#canPassOn && this.#unread.length > 0) {
-      const part = this.#unread.subarray(0, this.#userBuffer?.length ?? this.#unread.length);
-      this.#unread = this.#unread.subarray(part.length);
-      this.isDelivering = true;
-      try {
-        if (this.#userBuffer === undefined) this.passOnData(part);
-        else this.#passOnInUserBuffer(part, this.#userBuffer);
-      } finally {
-        this.isDelivering = false;
-      }
+    while (this.#canPassOn) {
+      this.#scope.call(this.#read, this);
+      if (this.#canPassOn) this.#guest.enter(() => {});
     }
-    if (!this.#canPassOn || this.#lastRead === undefined) return;
-    this.#hasReadAll = true;
-    this.callOnRead(errnoOf(this.#lastRead));
   }
 
   get #canPassOn(): boolean {
-    return this.reading && !this.#isClosed && !this.#hasReadAll;
+    const hasInput = this.#unread.length > 0 || this.#lastRead !== undefined;
+    return hasInput && this.reading && !this.#isClosed && !this.#hasReadAll && !this.#guest.isDead;
+  }
+
+  #read(): void {
+    const part = this.#unread.subarray(0, this.#userBuffer?.length ?? MAX_READ_BYTES);
+    this.#hasReadAll = this.#unread.length === 0;
+    this.#unread = this.#unread.subarray(part.length);
+    if (this.#hasReadAll) this.callOnRead(errnoOf(this.#lastRead!));
+    else if (this.#userBuffer === undefined) this.passOnData(part);
+    else this.#passOnInUserBuffer(part, this.#userBuffer);
   }
 
   #passOnInUserBuffer(bytes: Buffer, buffer: Uint8Array): void {

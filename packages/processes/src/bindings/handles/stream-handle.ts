@@ -26,7 +26,7 @@ export abstract class StreamHandle extends BaseHandle {
   isStreamBase = false;
   _externalStream = undefined;
 
-  /** If set, receives the data instead of `onread`. HTTP/2 sessions use this. */
+  /** If set, receives the data instead of `onread`. HTTP servers and HTTP/2 sessions use this. */
   consumer: ((bytes: Buffer) => void) | undefined = undefined;
 
   abstract transmit(bytes: Buffer, request: PendingRequest): WriteOutcome;
