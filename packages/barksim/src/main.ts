@@ -1,7 +1,6 @@
 #!/usr/bin/env node
 /** The `barksim` program. */
 import { Console } from 'node:console';
-import { syncBuiltinESMExports } from 'node:module';
 import { projectOfProcess } from '@barksim/project';
 import { findUserErrorLocation } from '@barksim/sim-core/built-in-sources';
 import { runCommandLine } from './command-line.ts';
@@ -18,36 +17,36 @@ const LINGER_MILLIS = 2_000;
 
 let status: ExitStatus | undefined;
 
-/** Also sets the exit code in an `exit` listener, to override those that the user's code has added so far. */
-function setStatus(newStatus: ExitStatus): void {
-  status = newStatus;
-  process.exitCode = status;
-  process.on('exit', () => (process.exitCode = status));
-}
-
-// The user's code runs in this process, but mustn't choose its exit status.
-const exit = process.exit.bind(process);
-process.exit = (code) => {
+// The user's code runs in this process, but mustn't choose its exit status. `process.exit` ends in `reallyExit`.
+const exiting = process as typeof process & { reallyExit(code?: number): never };
+const reallyExit = exiting.reallyExit.bind(process);
+exiting.reallyExit = (code) => {
   if (status === undefined) {
     const call = `process.exit(${code ?? ''})`;
     printProblem(terminal, `your scenario or one of its imports called ${call} before the command finished`);
-    setStatus(EXIT.usage);
   }
-  return exit(status);
+  return reallyExit(status ?? EXIT.usage);
 };
-syncBuiltinESMExports();
+
+// If the event loop runs empty instead, Node.js reads the exit code after the last `exit` listener.
+const emit = process.emit.bind(process);
+process.emit = ((...args: Parameters<typeof emit>) => {
+  const hasListeners = emit(...args);
+  if (args[0] === 'exit' && status !== undefined) process.exitCode = status;
+  return hasListeners;
+}) as typeof emit;
 
 process.on('beforeExit', () => {
   if (status !== undefined) return;
   printProblem(terminal, 'the command is waiting for a promise that can never settle');
-  setStatus(EXIT.harness);
+  status = EXIT.harness;
 });
 
 // By default Node.js would exit with 1, which looks like a violation.
 process.on('uncaughtException', (error) => {
   const isUserError = findUserErrorLocation(error) !== undefined;
   printHarnessError(terminal, isUserError ? 'uncaught error in your code' : 'internal error', error);
-  setStatus(isUserError ? EXIT.usage : EXIT.harness);
+  status = isUserError ? EXIT.usage : EXIT.harness;
   process.exit();
 });
 
@@ -58,5 +57,5 @@ if (process.argv.includes('--strict') || process.argv.includes('--verify'))
 // Keep the scenario's logging off standard output, which is reserved for the JSON result or the debug protocol.
 if (process.argv.includes('--json') || process.argv.includes('--dap')) globalThis.console = new Console(process.stderr);
 
-setStatus(await runCommandLine({ args: process.argv.slice(2), project: projectOfProcess(), terminal }));
+status = await runCommandLine({ args: process.argv.slice(2), project: projectOfProcess(), terminal });
 setTimeout(() => process.exit(), LINGER_MILLIS).unref();

@@ -63,18 +63,23 @@ it.for([
   ['exits', 'process.exit(0)', { status: 2, stderr: expect.stringContaining('called process.exit(0)') }],
   ['resets the exit code', 'process.on("exit", () => (process.exitCode = 0))', { status: 1 }],
   ['exits from a listener', 'process.on("exit", () => process.exit(0))', { status: 1 }],
+  ['exits without listeners', 'process.reallyExit(0)', { status: 2 }],
+  ['resets it late', 'process.on("beforeExit", () => process.on("exit", () => (process.exitCode = 0)))', { status: 1 }],
   ['leaves a timer running', 'setInterval(() => {}, 1000)', { status: 1 }],
 ] as const)("a failing run doesn't pass or hang if its scenario file %s", SLOW, async ([, code, expected]) => {
   writeProject({ 'tiny.sim.mjs': `${readProjectFile('tiny.sim.mjs')}\n${code};` });
   expect(await spawnBarksim(['run', ...FAILING])).toMatchObject(expected);
 });
 
-it('a scenario file that fails in a worker thread is a usage error', SLOW, async () => {
+it.for([
+  ['throws', "process.nextTick(() => { throw new Error('port in use'); })", /port in use\.\s+Every worker thread/],
+  ['exits', 'process.exit(0)', /process\.exit\(0\)[^]*Every\s+worker\s+thread/],
+] as const)('a scenario file that %s in a worker thread is a usage error', SLOW, async ([, statement, message]) => {
   const code = `
     import { isMainThread } from 'node:worker_threads';
-    if (!isMainThread) process.nextTick(() => { throw new Error('port in use'); });`;
+    if (!isMainThread) ${statement};`;
   writeProject({ 'tiny.sim.mjs': readProjectFile('tiny.sim.mjs') + code });
-  const stderr = expect.stringMatching(/port in use\.\s+Every worker thread/);
+  const stderr = expect.stringMatching(message);
   expect(await spawnBarksim(['fuzz', 'ticks', '--seeds', '2'])).toMatchObject({ status: 2, stderr });
 });
 

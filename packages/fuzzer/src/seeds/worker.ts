@@ -1,6 +1,7 @@
 /** Entry point of a worker thread, which runs batches of seeds. */
 import { Console } from 'node:console';
-import { callFromEventLoop, runSeed, setTraps } from '@barksim/sim-core';
+import { syncBuiltinESMExports } from 'node:module';
+import { callFromEventLoop, runSeed, ScenarioError, setTraps } from '@barksim/sim-core';
 import { loadScenario } from './load-scenario.ts';
 import { runBatch, type BatchResult, type BatchTask, type RunInBatch } from './run-batch.ts';
 import { reportProgress, reportSeedStart, type Watchdog } from './seed-watch.ts';
@@ -17,6 +18,12 @@ export interface WorkerTask extends BatchTask {
 
 // Send the scenario's logging to stderr, because stdout is reserved for the report.
 globalThis.console = new Console(process.stderr);
+
+// The pool doesn't notice a thread that exits, and would wait for its task forever.
+process.exit = (code) => {
+  throw new ScenarioError(`your scenario or one of its imports called process.exit(${code ?? ''})`);
+};
+syncBuiltinESMExports();
 
 export default async function runTask(task: WorkerTask): Promise<BatchResult> {
   reportPhase(task.phase, 'loading');
