@@ -6,7 +6,7 @@ import RealModule, { builtinModules, isBuiltin, SourceMap } from 'node:module';
 import path from 'node:path/posix';
 import { checkType, codedError, invalidValue } from '../errors/argument-errors.ts';
 import { outsideOfGuests } from '../guest/current-guest.ts';
-import { textOf } from '../paths/paths.ts';
+import { nodeModulePaths, textOf } from '../paths/paths.ts';
 
 export type Require = (specifier: string) => any;
 
@@ -24,8 +24,11 @@ export interface CommonJsModule {
 /** The loader operations that the simulated `Module` class is built on. */
 export interface ModuleSystem {
   readonly process: { argv: readonly string[]; cwd(): string; mainModule?: CommonJsModule };
-  /** Returns a file path, or the specifier itself for a built-in module. */
-  resolve(specifier: string, importer: string): string;
+  /**
+   * Returns a file path, or the specifier itself for a built-in module. `folders` replaces the `node_modules` folders
+   * above the importer.
+   */
+  resolve(specifier: string, importer: string, folders?: readonly string[]): string;
   isBuiltin(specifier: string): boolean;
   getBuiltin(specifier: string): unknown;
   read(file: string): string;
@@ -44,6 +47,7 @@ export interface CommonJs {
   findCached(file: string): CommonJsModule | undefined;
 }
 
+const RELATIVE = /^\.\.?(?:\/|$)/;
 const WRAPPER = ['(function (exports, require, module, __filename, __dirname) { ', '\n});'];
 
 export function createCommonJs(system: ModuleSystem): CommonJs {
@@ -82,26 +86,23 @@ export function createCommonJs(system: ModuleSystem): CommonJs {
     options?: { readonly paths?: readonly string[] },
   ): string {
     const importerIn = (directory: string): string => path.resolve(system.process.cwd(), directory, 'noop.js');
-    const importers = options?.paths?.map(importerIn) ?? [parent?.filename ?? importerIn('.')];
-    const [first = importerIn('.'), ...others] = importers;
-    const inFolders = (folders: readonly string[]) =>
-      folders.map((folder) =>
-        folder.endsWith('/node_modules')
-          ? ([request, importerIn(path.dirname(folder))] as const)
-          : ([path.resolve(folder, request), first] as const),
-      );
-    const isPackage = options?.paths === undefined && !/^[./#]/.test(request) && !system.isBuiltin(request);
-    const { before, after } = findAddedFolders(isPackage ? parent : undefined);
-    const usual = [first, ...others].map((importer) => [request, importer] as const);
+    const own = parent?.filename || importerIn('.');
+    // Without any folder to search, Node.js still finds absolute paths, `#` imports and the importer's own package.
+    const paths = request.startsWith('#') ? undefined : options?.paths;
+    if (paths?.length === 0 && RELATIVE.test(request))
+      throw codedError('MODULE_NOT_FOUND', `Cannot find module '${request}'`);
+    const importers = paths?.length ? paths.map(importerIn) : [own];
+    const ignoresFolders = Boolean(paths?.length) || /^[./]/.test(request) || system.isBuiltin(request);
+    const folders = ignoresFolders ? undefined : (paths ?? findChangedPaths(parent, own));
     let firstError: unknown;
-    for (const [name, importer] of [...inFolders(before), ...usual, ...inFolders(after)]) {
+    for (const importer of importers) {
       // The loader already tries the first three extensions. Any others were registered by the program.
       for (const extension of ['', ...Object.keys(Module._extensions).slice(3)]) {
         try {
-          return system.resolve(name + extension, importer);
+          return system.resolve(request + extension, importer, folders);
         } catch (error) {
           if (extension === '' && (error as NodeJS.ErrnoException).code !== 'MODULE_NOT_FOUND') throw error;
-          if (name === request) firstError ??= error;
+          firstError ??= error;
         }
       }
     }
@@ -190,7 +191,7 @@ export function createCommonJs(system: ModuleSystem): CommonJs {
     _nodeModulePaths: nodeModulePaths,
     _resolveLookupPaths(request: string, parent?: CommonJsModule): string[] | null {
       if (isBuiltin(request)) return null;
-      return /^\.\.?(?:\/|$)/.test(request) ? [path.dirname(parent?.filename ?? '.')] : (parent?.paths ?? []);
+      return RELATIVE.test(request) ? [path.dirname(parent?.filename ?? '.')] : (parent?.paths ?? []);
     },
     _findPath(request: string, directories: readonly string[] | null): string | false {
       const paths = path.isAbsolute(request) ? ['/'] : (directories ?? []);
@@ -221,20 +222,11 @@ function parseJson(text: string, file: string): unknown {
   }
 }
 
-/** Returns the folders that the program has added to `module.paths`, before and after the first usual one. */
-function findAddedFolders(module?: CommonJsModule | null): Record<'before' | 'after', readonly string[]> {
-  const paths = (module?.paths ?? []).filter((folder) => typeof folder === 'string');
-  const isUsual = (folder: string): boolean =>
-    folder.endsWith('/node_modules') && module?.filename?.startsWith(folder.slice(0, -'node_modules'.length)) !== false;
-  const start = Math.max(0, paths.findIndex(isUsual));
-  return { before: paths.slice(0, start), after: paths.slice(start).filter((folder) => !isUsual(folder)) };
-}
-
-function nodeModulePaths(from: string): string[] {
-  const paths: string[] = [];
-  for (let directory = path.resolve(from); directory !== '/'; directory = path.dirname(directory))
-    if (!directory.endsWith('/node_modules')) paths.push(`${directory}/node_modules`);
-  return [...paths, '/node_modules'];
+/** Returns `module.paths`, or undefined if it lists exactly the `node_modules` folders above `file`. */
+function findChangedPaths(module: CommonJsModule | null | undefined, file: string): readonly string[] | undefined {
+  const paths = module?.paths ?? [];
+  const usual = nodeModulePaths(path.dirname(file));
+  return paths.length === usual.length && paths.every((folder, i) => folder === usual[i]) ? undefined : paths;
 }
 
 function longestExtension(file: string, handlers: object): string {

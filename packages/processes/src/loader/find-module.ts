@@ -32,12 +32,17 @@ export function conditionsOf(by: 'import' | 'require'): string[] {
   return ['node', by, 'module-sync', 'node-addons'];
 }
 
+const REQUIRE_RULES: NapiResolveOptions = {
+  conditionNames: conditionsOf('require'),
+  // The extensions that Node.js tries come first.
+  extensions: ['.js', '.json', '.node', ...EXTENSIONS],
+};
+
 function createResolvers(rules: NapiResolveOptions): Record<'import' | 'require' | 'browser', ResolverFactory> {
   const create = (own: NapiResolveOptions): ResolverFactory => new ResolverFactory({ ...rules, ...own });
   return {
     import: create({ conditionNames: conditionsOf('import') }),
-    // The extensions that Node.js tries come first.
-    require: create({ conditionNames: conditionsOf('require'), extensions: ['.js', '.json', '.node', ...EXTENSIONS] }),
+    require: create(REQUIRE_RULES),
     browser: create({ conditionNames: ['browser', 'import'], mainFields: ['browser', 'module', 'main'] }),
   };
 }
@@ -74,4 +79,13 @@ export function findModule(specifier: string, importer: string, by: keyof typeof
   if (isTypeScript(importer) && !specifier.startsWith('.'))
     return WITH_TSCONFIG[by].resolveFileSync(importer, specifier);
   return RESOLVERS[by].sync(path.dirname(importer), specifier);
+}
+
+/** Like `findModule` for `require`, but searches `folders` instead of the `node_modules` folders above the importer. */
+export function findInFolders(specifier: string, importer: string, folders: readonly string[]): ResolveResult {
+  const rules = { ...RULES, ...REQUIRE_RULES, modules: [...folders] };
+  // A clone shares the original's cache.
+  return isTypeScript(importer)
+    ? WITH_TSCONFIG.require.cloneWithOptions({ ...rules, tsconfig: 'auto' }).resolveFileSync(importer, specifier)
+    : RESOLVERS.require.cloneWithOptions(rules).sync(path.dirname(importer), specifier);
 }

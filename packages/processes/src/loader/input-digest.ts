@@ -7,7 +7,7 @@ import type { RealInput } from '../paths/real-inputs.ts';
 import { compilerOptionsOf, isTypeScript } from './find-module.ts';
 import { readRealModule } from './module-files.ts';
 import { packageTypeOf } from './module-format.ts';
-import { resolveModule } from './resolve-module.ts';
+import { resolveInFolders, resolveModule } from './resolve-module.ts';
 
 /** Hashes the current state of the files that an earlier run read. Call this between runs. */
 export function digestInputs(inputs: readonly RealInput[]): string {
@@ -27,11 +27,13 @@ function readOrError(input: RealInput): string | Uint8Array {
   }
 }
 
-function read([kind, file, origin]: RealInput): string | Uint8Array {
+function read([kind, file, origin, ...folders]: RealInput): string | Uint8Array {
   switch (kind) {
     case 'import':
     case 'require':
       return resolveModule(file, origin, kind) ?? '';
+    case 'folders':
+      return resolveInFolders(file, origin, folders) ?? '';
     case 'standing':
       return standingOf(file, origin);
     case 'module': {

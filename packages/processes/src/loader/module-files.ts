@@ -11,12 +11,15 @@ import { outsideOfGuests } from '../guest/current-guest.ts';
 import type { Guest } from '../guest/guest.ts';
 import { namesTsx, namesTypeScriptLoader, splitNodeOptions } from '../guest/node-options.ts';
 import { memoize } from '../memoize.ts';
+import { toProjectPath } from '../paths/build-overlay.ts';
+import { nodeModulePaths, toHostPath, toSimulatedPath } from '../paths/paths.ts';
+import { isInSameProject } from '../paths/project-boundary.ts';
 import { noteInput } from '../paths/real-inputs.ts';
 import type { ModuleFormat } from './compile-module.ts';
 import { hasAddedExtension, isTypeScript } from './find-module.ts';
 import { formatOf, packageTypeOf } from './module-format.ts';
-import { askNode, FOUND } from './node-resolver.ts';
-import { resolveModule, type ResolvedBy } from './resolve-module.ts';
+import { askNode, askNodeInFolders, FOUND } from './node-resolver.ts';
+import { resolveInFolders, resolveModule, type ResolvedBy } from './resolve-module.ts';
 
 const PATH = /^(?:\.\.?(?:\/|$)|\/)/;
 const ENDINGS = ['', '.js', '.json', '.ts', '/index.js', '/index.json', '/index.ts'];
@@ -93,9 +96,13 @@ export class ModuleFiles {
     return file === importer ? undefined : file;
   }
 
-  /** Resolves a specifier to a file. Throws a Node-style error if there is no such module. */
-  resolve(specifier: string, importer: string, by: ResolvedBy): string {
+  /**
+   * Resolves a specifier to a file. Throws a Node-style error if there is no such module. `folders` replaces the
+   * `node_modules` folders above the importer.
+   */
+  resolve(specifier: string, importer: string, by: ResolvedBy, folders?: readonly string[]): string {
     const request = toRequest(specifier, by);
+    if (folders !== undefined && !/^[./#]/.test(request)) return this.#resolveInFolders(request, importer, folders);
     const file = this.#find(toHostPackage(request.replace(DIRECTORY_END, '$&/')), importer, by);
     if (file !== undefined) return this.#checkExactName(request, importer, file, by);
     // An entry file has no importer, so it is resolved relative to itself.
@@ -103,22 +110,53 @@ export class ModuleFiles {
     throw this.#explainMissing(`Cannot find module '${specifier}'${origin}`, request, importer, by);
   }
 
+  /** Resolves a package request for a module whose `paths` the program has changed. */
+  #resolveInFolders(specifier: string, importer: string, folders: readonly string[]): string {
+    const { project, process } = this.#guest;
+    const request = toHostPackage(specifier);
+    const absolute = folders.map((folder) => path.resolve(process.cwd(), folder));
+    const onSimulatedDisk = absolute
+      .map((folder) => path.resolve(folder, request))
+      .map((target) => this.#findWritten(target) ?? this.#findBehindLink(target, importer, 'require'));
+    const first = onSimulatedDisk.findIndex(Boolean);
+    const realFolders = (first < 0 ? absolute : absolute.slice(0, first)).flatMap((each) => this.#toRealFolders(each));
+    const origin = project.toSearchPath(project.toHost(importer));
+    const real = this.#admit(resolveInFolders(request, origin, realFolders), importer);
+    const outcome = (): string | undefined => askNodeInFolders(request, origin, realFolders);
+    if (real !== undefined && findChange(this.#guest, real) !== 'removed') {
+      const needsLoader = hasAddedExtension(real) && !this.#hasTypeScriptLoader && !isTypeScript(importer);
+      if (!needsLoader || outcome() === FOUND) return real;
+    }
+    const file = onSimulatedDisk[first] ?? this.#findInNodePath(request, importer, 'require');
+    if (file !== undefined) return file;
+    throw toNodeError(`Cannot find module '${specifier}' imported from ${importer}`, 'require', outcome());
+  }
+
+  /** Returns the real folders to search for a folder in `module.paths`, or none if it's outside the project. */
+  #toRealFolders(folder: string): string[] {
+    const { project, options } = this.#guest;
+    const directory = outsideOfGuests(() => fs.realpathSync(options.packageDirectory));
+    // The process can't see the folders above its package, so the root folder stands for all of them.
+    if (folder === '/node_modules')
+      return nodeModulePaths(path.dirname(toSimulatedPath(directory))).map((each) =>
+        project.toSearchPath(toHostPath(each)),
+      );
+    const fileIn = (real: string): string => toHostPath(`${toSimulatedPath(toProjectPath(real))}/index.js`);
+    const real = project.toHost(folder);
+    return outsideOfGuests(() => isInSameProject(fileIn(real), fileIn(directory))) ? [project.toSearchPath(real)] : [];
+  }
+
   /** Returns the error that Node.js would throw. The message says if the module is only missing in the simulation. */
   #explainMissing(message: string, request: string, importer: string, by: ResolvedBy): Error {
     const { project } = this.#guest;
-    const notFound = (reason = ''): Error =>
-      Object.assign(new Error(message + reason), {
-        code: by === 'import' ? 'ERR_MODULE_NOT_FOUND' : 'MODULE_NOT_FOUND',
-      });
     if (path.isAbsolute(request))
       return project.covers(path.dirname(request))
-        ? notFound()
-        : notFound(': a simulated process cannot see real files outside its project');
-    const code = askNode(request, project.toSearchPath(project.toHost(importer)), by) ?? '';
-    if (code === FOUND)
-      return notFound(': Node.js can find it, so this is a defect in barksim and not in your program');
-    const [type, reason] = PACKAGE_ERRORS[code] ?? [];
-    return type === undefined ? notFound() : Object.assign(new type(`${message}: ${reason}`), { code });
+        ? toNodeError(message, by)
+        : toNodeError(`${message}: a simulated process cannot see real files outside its project`, by);
+    const outcome = askNode(request, project.toSearchPath(project.toHost(importer)), by);
+    return outcome === FOUND
+      ? toNodeError(`${message}: Node.js can find it, so this is a defect in barksim and not in your program`, by)
+      : toNodeError(message, by, outcome);
   }
 
   /**
@@ -217,6 +255,12 @@ export class ModuleFiles {
     const real = startsAtImporter
       ? this.#search(project.toHost(normalized), origin, by)
       : this.#search(project.toHost(targetOf(request, importer)), main, by);
+    return this.#admit(real, importer);
+  }
+
+  /** Returns the simulated path of a real module, or undefined if the importer can't see it. */
+  #admit(real: string | undefined, importer: string): string | undefined {
+    const { project } = this.#guest;
     if (real === undefined || !project.isSpelledRight(project.toInside(real))) return undefined;
     return project.mayImport(project.toInside(real), importer) ? this.#note(real) : undefined;
   }
@@ -237,6 +281,13 @@ export class ModuleFiles {
   #isWritten(file: string): boolean {
     return findChange(this.#guest, file) === 'written';
   }
+}
+
+/** Returns the error for a missing module. `code` is the outcome of Node's own resolver. */
+function toNodeError(message: string, by: ResolvedBy, code = ''): Error {
+  const [type, reason] = PACKAGE_ERRORS[code] ?? [];
+  if (type !== undefined) return Object.assign(new type(`${message}: ${reason}`), { code });
+  return Object.assign(new Error(message), { code: by === 'import' ? 'ERR_MODULE_NOT_FOUND' : 'MODULE_NOT_FOUND' });
 }
 
 /** Converts a file URL to a path. A relative import is a URL too, so it can have percent escapes. */

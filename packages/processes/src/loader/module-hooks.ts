@@ -26,7 +26,7 @@ export interface Target {
 
 /** The loader's default way to resolve and read modules, which the last hook delegates to. */
 export interface DefaultSteps {
-  resolve(specifier: string, importer: string, by: ResolvedBy): Target;
+  resolve(specifier: string, importer: string, by: ResolvedBy, folders?: readonly string[]): Target;
   /** Returns `builtin`, `json`, `addon`, `module` or `commonjs`. */
   formatOf(file: string): string;
   read(file: string): string;
@@ -70,8 +70,13 @@ export class ModuleHooks {
     this.chain = { ...this.chain, asynchronous };
   }
 
-  resolveNow(specifier: string, parentUrl: string | undefined, by: ResolvedBy, chain = this.chain): Target {
-    return toTarget(this.#resolveStep(chain, by)(specifier, contextOf(by, { parentURL: parentUrl })));
+  resolveNow(
+    specifier: string,
+    parentUrl: string | undefined,
+    by: ResolvedBy,
+    { chain = this.chain, folders }: { chain?: Chain; folders?: readonly string[] | undefined } = {},
+  ): Target {
+    return toTarget(this.#resolveStep(chain, by, folders)(specifier, contextOf(by, { parentURL: parentUrl })));
   }
 
   loadNow(target: Target, by: ResolvedBy, chain = this.chain): Target {
@@ -92,10 +97,10 @@ export class ModuleHooks {
     return this.#loading.get(url)!;
   }
 
-  #resolveStep({ synchronous }: Chain, by: ResolvedBy): Step {
+  #resolveStep({ synchronous }: Chain, by: ResolvedBy, folders?: readonly string[]): Step {
     const resolve: Step = (specifier, { parentURL = 'file:///' } = {}) => {
       if (OTHER_URL.test(specifier)) return { url: specifier };
-      const target = this.#defaults.resolve(specifier, toTarget({ url: String(parentURL) }).file, by);
+      const target = this.#defaults.resolve(specifier, toTarget({ url: String(parentURL) }).file, by, folders);
       return { url: urlOf(target), format: this.#formatOf(target.file) };
     };
     return chainHooks('resolve', synchronous, resolve, false);

@@ -68,13 +68,13 @@ export class ModuleLoader {
     this.#files = new ModuleFiles(guest);
     this.#mainFile = this.#files.findMain();
     this.#hooks = new ModuleHooks({
-      resolve: (specifier, importer, by) => this.#resolveWithoutHooks(specifier, importer, by),
+      resolve: (...args) => this.#resolveWithoutHooks(...args),
       formatOf: (file) => this.#formatOf(file),
       read: (file) => this.#files.read(file),
     });
     this.commonJs = createCommonJs({
       process: guest.process,
-      resolve: (specifier, importer) => this.#resolveRequired(specifier, importer),
+      resolve: (specifier, importer, folders) => this.#resolveRequired(specifier, importer, folders),
       isBuiltin: (specifier) => builtins.nameOf(specifier) !== undefined,
       getBuiltin: (specifier) => builtins.get(builtins.nameOf(specifier)!),
       read: (file) => this.#readRequired(file),
@@ -142,12 +142,12 @@ export class ModuleLoader {
     this.#hooks.addLater(load());
   }
 
-  #resolveWithoutHooks(specifier: string, importer: string, by: ResolvedBy): Target {
+  #resolveWithoutHooks(specifier: string, importer: string, by: ResolvedBy, folders?: readonly string[]): Target {
     const [, name = specifier, suffix = ''] = (by === 'import' && WITH_SUFFIX.exec(specifier)) || [];
     const substitute = this.#files.findSubstitute(name, importer);
     if (substitute !== undefined) return { file: substitute, suffix };
     const builtin = this.#builtins.nameOf(name);
-    if (builtin === undefined) return { file: this.#files.resolve(name, importer, by), suffix };
+    if (builtin === undefined) return { file: this.#files.resolve(name, importer, by, folders), suffix };
     return { file: builtin === builtinName(name) ? `node:${builtin}` : name, suffix };
   }
 
@@ -161,12 +161,12 @@ export class ModuleLoader {
   // CommonJS.
 
   /** Resolves a `require` call to a file, or to the specifier itself for a built-in module. */
-  #resolveRequired(specifier: string, importer: string): string {
+  #resolveRequired(specifier: string, importer: string, folders?: readonly string[]): string {
     if (this.#hooked.has(specifier)) return specifier;
     const { file } =
       this.#hooks.chain.synchronous.length === 0
-        ? this.#resolveWithoutHooks(specifier, importer, 'require')
-        : this.#hooks.resolveNow(specifier, urlOf({ file: importer, suffix: '' }), 'require');
+        ? this.#resolveWithoutHooks(specifier, importer, 'require', folders)
+        : this.#hooks.resolveNow(specifier, urlOf({ file: importer, suffix: '' }), 'require', { folders });
     return file === `node:${specifier}` ? specifier : file;
   }
 
@@ -222,7 +222,7 @@ export class ModuleLoader {
   /** Resolves and loads an import using only the synchronous hooks. */
   #findNow({ specifier, importer }: Import, chain: Chain): Target {
     if (!needsHooks(specifier, chain)) return this.#resolveWithoutHooks(specifier, importer.file, 'import');
-    const target = this.#hooks.resolveNow(specifier, urlOf(importer), 'import', chain);
+    const target = this.#hooks.resolveNow(specifier, urlOf(importer), 'import', { chain });
     return this.#esModules.get(idOf(target)) ?? this.#hooks.loadNow(target, 'import', chain);
   }
 

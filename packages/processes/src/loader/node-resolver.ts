@@ -1,5 +1,5 @@
 /** Asks Node's own resolver about a module that barksim can't find. All paths are real paths. */
-import { createRequire, registerHooks } from 'node:module';
+import Module, { createRequire, registerHooks } from 'node:module';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { projectMap } from '../current-project.ts';
@@ -14,6 +14,19 @@ export const FOUND = 'found';
 /** Returns Node's outcome for a request, or undefined if it doesn't explain why the module is missing. */
 export function askNode(request: string, importer: string, by: ResolvedBy): string | undefined {
   return OUTCOMES[by](importer)(request);
+}
+
+/** Returns Node's outcome for a `require` call in a module whose `paths` are `folders`. */
+export function askNodeInFolders(request: string, importer: string, folders: readonly string[]): string | undefined {
+  const { _findPath, _resolveFilename } = Module as any;
+  return onRealMachine(() => {
+    // The importer's own package comes first. Neither call searches the machine's global folders.
+    const own = outcomeOf(() => _resolveFilename(request, { filename: importer }, false, { paths: [] }));
+    if (own !== 'MODULE_NOT_FOUND') return own;
+    let file: string | false = false;
+    const outcome = outcomeOf(() => (file = _findPath(request, folders)));
+    return outcome === FOUND && !file ? own : outcome;
+  });
 }
 
 /** The outcomes are cached, because a program looks for its optional dependencies at every boot. */

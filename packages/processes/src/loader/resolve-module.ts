@@ -6,7 +6,7 @@ import { toProjectPath } from '../paths/build-overlay.ts';
 import { misspellsPackage } from '../paths/exact-names.ts';
 import { isInSameProject } from '../paths/project-boundary.ts';
 import { noteInput } from '../paths/real-inputs.ts';
-import { findModule } from './find-module.ts';
+import { findInFolders, findModule } from './find-module.ts';
 
 export type ResolvedBy = 'import' | 'require';
 
@@ -28,4 +28,11 @@ export function resolveModule(request: string, importer: string, by: ResolvedBy)
     return undefined;
   resolved[by].set(importer, (ofImporter ?? new Map<string, string>()).set(request, file));
   return file;
+}
+
+/** Resolves a package request in the given folders, using real paths. */
+export function resolveInFolders(request: string, importer: string, folders: readonly string[]): string | undefined {
+  noteInput('folders', request, importer, ...folders);
+  const file = findInFolders(request, importer, folders).path;
+  return file === undefined || outsideOfGuests(() => misspellsPackage(request, importer, file)) ? undefined : file;
 }

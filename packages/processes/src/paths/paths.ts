@@ -37,3 +37,11 @@ export function isInside(file: string, directory: string): boolean {
   if (!file.startsWith(directory)) return false;
   return file.length === directory.length || file[directory.length] === '/' || directory === '/';
 }
+
+/** Returns the `node_modules` folders that Node.js searches from a directory, nearest first. */
+export function nodeModulePaths(from: string): string[] {
+  const paths: string[] = [];
+  for (let directory = path.posix.resolve(from); directory !== '/'; directory = path.posix.dirname(directory))
+    if (!directory.endsWith('/node_modules')) paths.push(`${directory}/node_modules`);
+  return [...paths, '/node_modules'];
+}

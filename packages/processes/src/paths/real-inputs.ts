@@ -6,7 +6,8 @@
 export type RealInput =
   | readonly [kind: 'module' | 'status' | 'stamp' | 'bytes' | 'names' | 'target' | 'declared', file: string]
   | readonly [kind: 'standing', file: string, project: string]
-  | readonly [kind: 'import' | 'require', request: string, importer: string];
+  | readonly [kind: 'import' | 'require', request: string, importer: string]
+  | readonly [kind: 'folders', request: string, importer: string, ...folders: string[]];
 
 let collected: Map<string, RealInput> | undefined;
 

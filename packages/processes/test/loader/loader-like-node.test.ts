@@ -84,6 +84,54 @@ describe('like Node.js', () => {
       'last/c/index.js': 'module.exports = "last"',
     }));
 
+  it.for(['', 'Module.registerHooks({ resolve: (name, context, next) => next(name, context) });'])(
+    'only searches the folders in module.paths, and follows their exports %s',
+    (hooks) =>
+      expectLikeNode({
+        'main.cjs': `
+        const Module = require('node:module');
+        ${hooks}
+        require('node:fs').mkdirSync('written');
+        require('node:fs').writeFileSync('written/installed.js', 'module.exports = "written"');
+        const usual = module.paths;
+        const names = ['installed', 'closed', 'closed/a', 'closed/b.js', 'short', 'self', 'self/main.cjs', '#own'];
+        for (const paths of [[], ['added'], ['added', ...usual], [...usual, 'added'], ['written', ...usual],
+          [...usual, 'written'], ['deep/node_modules']]) {
+          // Node.js caches what a directory has required, regardless of the paths.
+          for (const file in require.cache) delete require.cache[file];
+          module.paths = paths.map((folder) => require('node:path').resolve(folder));
+          for (const name of names)
+            try { console.log(name, require(name)); } catch ({ code }) { console.log(name, code); }
+        }`,
+        'package.json': '{ "name": "self", "exports": "./own.js", "imports": { "#own": "installed" } }',
+        'own.js': 'module.exports = "own"',
+        'added/closed/package.json': '{ "exports": { ".": "./b.js", "./a": "./a.cjs" } }',
+        'added/closed/a.cjs': 'module.exports = "a"',
+        'added/closed/b.js': 'module.exports = "b"',
+        'added/short.cjs': '',
+        'deep/node_modules/closed.js': 'module.exports = "deep"',
+        'node_modules/closed/b.js': 'module.exports = "open"',
+        'node_modules/installed.js': 'module.exports = "installed"',
+      }),
+  );
+
+  it('only resolves what needs no folder if the list of paths is empty', () =>
+    expectLikeNode({
+      'main.cjs': `
+        for (const name of ['installed', './own.js', 'fs', __filename, 'self', '#own'])
+          try { console.log(require.resolve(name, { paths: [] }).slice(-6)); } catch ({ code }) { console.log(code); }`,
+      'package.json': '{ "name": "self", "exports": "./own.js", "imports": { "#own": "./own.js" } }',
+      'own.js': '',
+      'node_modules/installed.js': '',
+    }));
+
+  it('finds the packages of an enclosing workspace after module.paths has changed', () =>
+    expectLikeNode({
+      'api/main.cjs': `module.paths.push(__dirname); console.log(require('hoisted'));`,
+      'api/package.json': '{}',
+      'node_modules/hoisted.js': 'module.exports = 1',
+    }));
+
   it('follows the symbolic links that the program has created', () =>
     expectLikeNode({
       'main.cjs': `
@@ -271,6 +319,15 @@ describe('TypeScript', () => {
       'lib/index.js': 'export default 1;',
     });
     expect(await simulate(program, { nodeOptions: ['--import', 'tsx'] })).toEqual(['1 1 string']);
+  });
+
+  it('keeps the aliases from tsconfig.json after module.paths has changed', async () => {
+    const program = writeProject({
+      'main.ts': `module.paths = []; console.log(require('@lib/one').one);`,
+      'lib/one.ts': 'export const one = 1;',
+      'tsconfig.json': '{ "compilerOptions": { "module": "commonjs", "paths": { "@lib/*": ["./lib/*"] } } }',
+    });
+    expect(await simulate(program)).toEqual(['1']);
   });
 
   it('explains that standard decorators need esbuild', async () => {
@@ -467,6 +524,14 @@ it('explains an unexported subpath without real paths', async () => {
     "Cannot find module 'closed/a.js' imported from /app/main.cjs: " +
     `the subpath is not defined by "exports" in the package's package.json`;
   expect(await simulate(program)).toEqual([message, message]);
+});
+
+it("can't reach a real folder outside the project through module.paths", async () => {
+  const outside = path.dirname(writeProject({ 'secret.js': '' }));
+  const main = `
+    module.paths.push(${JSON.stringify(outside)});
+    try { require('secret'); } catch ({ code }) { console.log(code); }`;
+  expect(await simulate(writeProject({ 'main.cjs': main }))).toEqual(['MODULE_NOT_FOUND']);
 });
 
 it('decodes percent escapes in an import, but not in require', async () => {
