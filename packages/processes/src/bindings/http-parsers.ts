@@ -34,12 +34,15 @@ assumeMembers('_http_common.parsers', parserList, 'ctor', 'alloc', 'free');
 const { HTTPParser } = realModule('_http_common');
 assumeMembers('HTTPParser', HTTPParser, 'kOnBody', 'kOnExecute');
 
+/** Thrown through the native parser to stop it. The tick's own error has already been handled, in its async context. */
+const TICK_FAILED = new Error('a tick failed while a request was being parsed');
+
 /**
  * Replaces the native methods with which a server's parser reads from a handle, bypassing the socket's buffer. A paused
  * request therefore stops all reading, and the server doesn't notice a half-close until the request resumes.
  *
  * Ticks and promise reactions run after each part of a body that is read this way, before the request is complete. That
- * decides, for example, which async context its `end` event has.
+ * decides, for example, which async context its `end` event has. If a tick throws, the parser abandons that read.
  */
 function readDirectly(parser: Parser, guest: Guest): void {
   let source: StreamHandle | undefined;
@@ -49,6 +52,8 @@ function readDirectly(parser: Parser, guest: Guest): void {
     try {
       const result = parser.execute(current);
       parser[HTTPParser.kOnExecute]?.(result);
+    } catch (error) {
+      if (error !== TICK_FAILED) throw error;
     } finally {
       current = undefined;
     }
@@ -65,7 +70,7 @@ function readDirectly(parser: Parser, guest: Guest): void {
   const onBody = parser[HTTPParser.kOnBody]!;
   parser[HTTPParser.kOnBody] = (body) => {
     onBody.call(parser, body);
-    if (current !== undefined) guest.enter(() => {});
+    if (current !== undefined && !guest.runTicks()) throw TICK_FAILED;
   };
 }
 

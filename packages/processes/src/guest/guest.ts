@@ -267,15 +267,19 @@ export class Guest {
   }
 
   #drain(): void {
-    for (;;) {
-      try {
-        runTicksAndReactions();
-        this.busyLoops.checkReactions();
-        return;
-      } catch (error) {
-        this.fail(error, 'uncaughtException');
-        resetAsyncScopes();
-      }
+    while (!this.runTicks());
+  }
+
+  /** Runs the queued ticks and promise reactions. If a tick throws, handles its error and returns false. */
+  runTicks(): boolean {
+    try {
+      runTicksAndReactions();
+      this.busyLoops.checkReactions();
+      return true;
+    } catch (error) {
+      this.fail(error, 'uncaughtException');
+      resetAsyncScopes();
+      return false;
     }
   }
 
