@@ -22,6 +22,8 @@ export interface StartCommand {
   readonly env: Variables;
   readonly args: readonly string[];
   readonly nodeOptions: readonly string[];
+  /** Whether the program may load TypeScript that Node.js can't run by itself. */
+  readonly needsLoader?: boolean;
   /** The framework that has to build the program first, if any. */
   readonly framework?: Framework;
 }
@@ -29,6 +31,7 @@ export interface StartCommand {
 /** The scripts that may start a service. Development scripts are tried first, because they don't need a build. */
 const START_SCRIPTS = ['start:dev', 'dev', 'start', 'serve', 'server', 'dev:server', 'start:server', 'start:prod'];
 const PROGRAM_FILE = /\.[cm]?[jt]s$/;
+const TYPESCRIPT_FILE = /\.[cm]?ts$/;
 const RUNS_PROGRAMS = /^(?:node|node-dev|tsx|ts-node(?:-dev|-esm)?|tsnd|(?:babel|sucrase)-node|vite-node|esno|bun)$/;
 const PRELOADS = ['--import', '--require', '-r'];
 const WITH_VALUE = [
@@ -44,6 +47,7 @@ const WITH_VALUE = [
 ];
 /** Preloads that can be dropped, because barksim compiles TypeScript itself and the scenario sets the variables. */
 const NEEDLESS_PRELOAD = /^(?:tsx|ts-node|tsconfig-paths|dotenv|@swc|@?babel|esbuild|esm$|sucrase|source-map-support)/;
+const TYPESCRIPT_LOADER = /^(?:--loader=)?(?:tsx|ts-node|tsnd|esno|vite-node|bun|@swc|esbuild-register)(?:$|[/-])/;
 const TRANSPILERS = /^(?:@?babel[/-](?:cli|node|register)|esm|sucrase|tsx)$/;
 const USUAL_FILES = ['server', 'main', 'www', 'index', 'app'].flatMap((name) =>
   ['src/', '', 'bin/', 'src/bin/', 'server/', 'app/'].map((folder) => folder + name),
@@ -112,7 +116,8 @@ function frameworkStart(owner: Package): StartCommand | undefined {
 
 /** Runs transpiled JavaScript under barksim's tsx emulation, which also allows mixing `import` and `require`. */
 function withTranspiler({ packages }: Package, command: StartCommand): StartCommand {
-  const isTranspiled = !/\.[cm]?ts$/.test(command.file) && Object.keys(packages).some((name) => TRANSPILERS.test(name));
+  const hasTranspiler = command.needsLoader === true || Object.keys(packages).some((name) => TRANSPILERS.test(name));
+  const isTranspiled = hasTranspiler && !TYPESCRIPT_FILE.test(command.file);
   return isTranspiled ? { ...command, nodeOptions: ['--require', 'tsx/cjs', ...command.nodeOptions] } : command;
 }
 
@@ -133,8 +138,9 @@ function readCommand(owner: Package, { words, env }: ScriptCommand): StartComman
     return { ...command, file: `${sourceRoot}/${entryFile}` };
   }
   if (program === 'fastify' && rest[0] === 'start') {
-    const plugins = rest.flatMap((word) => findEntry(owner, word) ?? []);
-    return { ...command, file: 'node_modules/fastify-cli/cli.js', args: ['start', ...plugins.slice(-1)] };
+    const plugin = rest.flatMap((word) => findEntry(owner, word) ?? []).slice(-1);
+    const needsLoader = plugin.some((file) => TYPESCRIPT_FILE.test(file));
+    return { ...command, file: 'node_modules/fastify-cli/cli.js', args: ['start', ...plugin], needsLoader };
   }
   if (!RUNS_PROGRAMS.test(program)) return undefined;
   // `ace` is the AdonisJS CLI. Since version 6, `ace serve` just runs this file through a compiler.
@@ -153,7 +159,8 @@ function readCommand(owner: Package, { words, env }: ScriptCommand): StartComman
   // Unlike tsc, tsx doesn't emit decorator metadata.
   const usesTsx = [program, ...parts.slice(0, at)].some((word) => /^tsx(?:\/esm)?$/.test(word));
   if (usesTsx && installedVersion(owner, 'reflect-metadata') !== undefined) nodeOptions.unshift('--import', 'tsx');
-  return { file: parts[at]!, env, args: parts.slice(at + 1), nodeOptions };
+  const needsLoader = [program, ...parts.slice(0, at)].some((word) => TYPESCRIPT_LOADER.test(word));
+  return { file: parts[at]!, env, args: parts.slice(at + 1), nodeOptions, needsLoader };
 }
 
 function findEntry({ directory }: Package, name: string): string | undefined {

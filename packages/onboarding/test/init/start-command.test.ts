@@ -68,6 +68,8 @@ it.each<[string, string[], string[], string[]]>([
   ['eslint api.js', [], ['api.js'], []],
   ['tsx src/api.ts', ['tsx'], ['src/api.ts', 'dist/api.js'], ['src/api.ts']],
   ['babel-node api.js', ['@babel/node'], ['api.js'], ['--require tsx/cjs api.js']],
+  ['node -r ts-node/register api.js', ['ts-node'], ['api.js'], ['--require tsx/cjs api.js']],
+  ['node api.js', ['ts-node'], ['api.js'], ['api.js']],
   ['node --import=./trace.js api.js', [], ['api.js', 'trace.js'], ['--import ./trace.js api.js']],
   ['node ace serve', [], ['ace.js', 'bin/server.ts'], ['bin/server.ts']],
   ['node api.js serve', [], ['api.js', 'bin/server.ts'], ['api.js serve']],
@@ -76,7 +78,7 @@ it.each<[string, string[], string[], string[]]>([
     'fastify start -l info dist/app.js',
     [],
     ['src/app.ts', 'node_modules/fastify-cli/cli.js'],
-    ['node_modules/fastify-cli/cli.js start src/app.ts'],
+    ['--require tsx/cjs node_modules/fastify-cli/cli.js start src/app.ts'],
   ],
   ['remix-serve out/index.js', ['@remix-run/dev'], [], ['node_modules/@remix-run/serve/dist/cli.js out/index.js']],
 ])('starts `%s` with the packages %j and the files %j as %j', (start, packages, files, lines) => {
