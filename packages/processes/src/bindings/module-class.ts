@@ -45,6 +45,8 @@ export interface CommonJs {
   load(specifier: string, parent: CommonJsModule | null | undefined, isMain: boolean): unknown;
   createRequire(file: string | URL): Require;
   findCached(file: string): CommonJsModule | undefined;
+  /** Whether `require.extensions` has a handler for the file's extension. */
+  handlesExtension(file: string): boolean;
 }
 
 const RELATIVE = /^\.\.?(?:\/|$)/;
@@ -211,6 +213,7 @@ export function createCommonJs(system: ModuleSystem): CommonJs {
     load: (...args) => Module._load(...args),
     createRequire,
     findCached: (file) => Module._cache[file],
+    handlesExtension: (file) => path.extname(file) in Module._extensions,
   };
 }
 

@@ -9,7 +9,7 @@ import { projectMap } from '../current-project.ts';
 import { findChange, hasChanges, hasLinks } from '../files/volume.ts';
 import { outsideOfGuests } from '../guest/current-guest.ts';
 import type { Guest } from '../guest/guest.ts';
-import { namesTsx, namesTypeScriptLoader, splitNodeOptions } from '../guest/node-options.ts';
+import { namesTsx, namesTypeScriptLoader } from '../guest/node-options.ts';
 import { memoize } from '../memoize.ts';
 import { toProjectPath } from '../paths/build-overlay.ts';
 import { nodeModulePaths, toHostPath, toSimulatedPath } from '../paths/paths.ts';
@@ -17,7 +17,7 @@ import { isInSameProject } from '../paths/project-boundary.ts';
 import { noteInput } from '../paths/real-inputs.ts';
 import type { ModuleFormat } from './compile-module.ts';
 import { hasAddedExtension, isTypeScript } from './find-module.ts';
-import { formatOf, packageTypeOf } from './module-format.ts';
+import { formatOf, needsLoader, packageTypeOf } from './module-format.ts';
 import { askNode, askNodeInFolders, FOUND } from './node-resolver.ts';
 import { resolveInFolders, resolveModule, type ResolvedBy } from './resolve-module.ts';
 
@@ -45,22 +45,30 @@ export const readRealModule = memoize(
 
 /** The module files of one process. Paths are simulated paths unless noted otherwise. */
 export class ModuleFiles {
-  readonly omitsMetadata: boolean;
+  omitsMetadata = false;
   readonly #guest: Guest;
   /** Real files that `resolve` has returned. They can be resolved again, even if they're outside the project. */
   readonly #found = new Set<string>();
-  readonly #namesLoader: boolean;
-  readonly #hasTypeScriptLoader: boolean;
+  /**
+   * Files that stand for compiled code even without a loader: TypeScript entry files, substitutes, TypeScript files
+   * that were found under another name, and everything that they import.
+   */
+  readonly #compiled = new Set<string>();
+  #namesLoader = false;
+  #hasTypeScriptLoader: boolean;
   #nodePath: string | undefined;
 
   constructor(guest: Guest) {
     this.#guest = guest;
-    const { file, nodeOptions = [], env } = guest.options;
-    const words = [...nodeOptions, ...splitNodeOptions(env['NODE_OPTIONS'])];
+    this.#hasTypeScriptLoader = isTypeScript(guest.options.file);
+    this.#nodePath = guest.options.env['NODE_PATH'];
+  }
+
+  /** Takes over the job of the TypeScript loader that these Node.js options name, if any. */
+  useLoaderIn(words: readonly string[]): void {
     this.omitsMetadata = namesTsx(words);
     this.#namesLoader = namesTypeScriptLoader(words);
-    this.#hasTypeScriptLoader = isTypeScript(file) || this.#namesLoader;
-    this.#nodePath = env['NODE_PATH'];
+    this.#hasTypeScriptLoader ||= this.#namesLoader;
   }
 
   /** Reloads `NODE_PATH`. Changing the variable has no effect until the program requests a reload. */
@@ -80,19 +88,32 @@ export class ModuleFiles {
     return formatOf(real, source) === 'module' && !source.includes('import.meta');
   }
 
+  /** Throws SyntaxError if Node.js would only strip a TypeScript file's types, and then fail to run it as CommonJS. */
+  checkModuleSyntax(file: string, source: string): void {
+    if (this.#hasTypeScriptLoader || !isTypeScript(file) || this.#compiled.has(file)) return;
+    // A different source means that the program has compiled the file itself.
+    if (!needsLoader(this.#guest.project.toHost(file), source) || source !== this.read(file)) return;
+    throw new SyntaxError(
+      `Cannot use import or export outside a module: ${file} is CommonJS, and Node.js only strips its types. ` +
+        'If the program runs under a loader such as tsx, name it in nodeOptions',
+    );
+  }
+
   findMain(): string {
     const { file, child } = this.#guest.options;
     if (child === undefined) return this.#note(this.#search(file, file, 'import') ?? file);
     const { path: entry, source } = child.entry;
-    if (source === undefined) return this.resolve(entry, entry, 'require');
-    this.#found.add(entry);
-    return entry;
+    const main = source === undefined ? this.resolve(entry, entry, 'require') : entry;
+    if (source !== undefined) this.#found.add(entry);
+    if (isTypeScript(main)) this.#compiled.add(main);
+    return main;
   }
 
   /** Returns the file that the scenario substitutes for a module. The substitute itself can import the original. */
   findSubstitute(specifier: string, importer: string): string | undefined {
     const real = this.#guest.options.substituteFiles?.get(builtinName(specifier) ?? specifier);
     const file = real === undefined ? undefined : this.#note(real);
+    if (file !== undefined) this.#compiled.add(file);
     return file === importer ? undefined : file;
   }
 
@@ -101,6 +122,13 @@ export class ModuleFiles {
    * `node_modules` folders above the importer.
    */
   resolve(specifier: string, importer: string, by: ResolvedBy, folders?: readonly string[]): string {
+    const file = this.#resolve(specifier, importer, by, folders);
+    if (this.#hasTypeScriptLoader) return file;
+    if (this.#compiled.has(importer) || (isTypeScript(file) && !isTypeScript(specifier))) this.#compiled.add(file);
+    return file;
+  }
+
+  #resolve(specifier: string, importer: string, by: ResolvedBy, folders?: readonly string[]): string {
     const request = toRequest(specifier, by);
     if (folders !== undefined && !/^[./#]/.test(request)) return this.#resolveInFolders(request, importer, folders);
     const file = this.#find(toHostPackage(request.replace(DIRECTORY_END, '$&/')), importer, by);
@@ -124,8 +152,8 @@ export class ModuleFiles {
     const real = this.#admit(resolveInFolders(request, origin, realFolders), importer);
     const outcome = (): string | undefined => askNodeInFolders(request, origin, realFolders);
     if (real !== undefined && findChange(this.#guest, real) !== 'removed') {
-      const needsLoader = hasAddedExtension(real) && !this.#hasTypeScriptLoader && !isTypeScript(importer);
-      if (!needsLoader || outcome() === FOUND) return real;
+      const isChecked = hasAddedExtension(real) && !this.#hasTypeScriptLoader && !isTypeScript(importer);
+      if (!isChecked || outcome() === FOUND) return real;
     }
     const file = onSimulatedDisk[first] ?? this.#findInNodePath(request, importer, 'require');
     if (file !== undefined) return file;

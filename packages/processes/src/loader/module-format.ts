@@ -2,6 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import vm from 'node:vm';
+import { transformSync } from 'oxc-transform';
 import { projectMap } from '../current-project.ts';
 import { outsideOfGuests } from '../guest/current-guest.ts';
 import { memoize } from '../memoize.ts';
@@ -12,6 +13,7 @@ import { SourceCache } from './source-cache.ts';
 const COMMONJS_NAMES = /\b(?:__dirname|__filename|require\s*[(.]|module\.exports|exports\.\w+\s*=|export\s*=)/;
 
 const formats = new SourceCache<ModuleFormat>();
+const needs = new SourceCache<boolean>();
 
 /** Returns the module format of `file`, which is a path on the real disk. */
 export function formatOf(file: string, source: string): ModuleFormat {
@@ -34,6 +36,18 @@ function detectFormat(file: string, source: string): ModuleFormat {
     // Either the file uses top-level await, or compiling it as an ES module will report the same error.
     return 'module';
   }
+}
+
+/** Whether a real TypeScript file is CommonJS to Node.js, but still has module syntax once its types are stripped. */
+export function needsLoader(file: string, source: string): boolean {
+  return needs.get(file, source, () =>
+    outsideOfGuests(() => {
+      const isCommonJs =
+        file.endsWith('.cts') || (file.endsWith('.ts') && packageTypeOf(path.dirname(file)) === 'commonjs');
+      const options = { sourceType: 'commonjs', typescript: { onlyRemoveTypeImports: true } } as const;
+      return isCommonJs && hasModuleSyntax(transformSync(file, source, options).code);
+    }),
+  );
 }
 
 /** As in Node.js, a file counts as an ES module if it doesn't parse as CommonJS. */

@@ -94,10 +94,9 @@ export class ModuleLoader {
     const guest = this.#guest;
     const { nodeOptions = [] } = guest.options;
     this.#loadEnvFiles(nodeOptions);
-    const { requires, loaders, imports } = parseNodeOptions([
-      ...splitNodeOptions(guest.process.env['NODE_OPTIONS']),
-      ...nodeOptions,
-    ]);
+    const words = [...splitNodeOptions(guest.process.env['NODE_OPTIONS']), ...nodeOptions];
+    this.#files.useLoaderIn(words);
+    const { requires, loaders, imports } = parseNodeOptions(words);
     const importer = { file: path.join(guest.workingDirectory, 'noop.js'), suffix: '' };
     for (const specifier of requires) this.commonJs.createRequire(importer.file)(specifier);
     for (const specifier of loaders) this.#register(specifier, urlOf(importer), undefined);
@@ -340,6 +339,8 @@ export class ModuleLoader {
     const { options, probe, changes, project } = this.#guest;
     const real = target.file.startsWith('/') ? project.toHost(target.file) : target.file;
     const source = this.#sourceOf(target);
+    const hasOwnLoader = this.#hooks.chain !== NO_HOOKS || this.commonJs.handlesExtension(target.file);
+    if (!hasOwnLoader) this.#files.checkModuleSyntax(target.file, source);
     // Tracing libraries load a wrapper alongside the original file, using the same path plus a query string.
     const isOtherText = target.suffix !== '' && target.source !== undefined && !isTypeScript(real);
     const name = isOtherText ? real + target.suffix : real;

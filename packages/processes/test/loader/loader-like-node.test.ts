@@ -145,6 +145,42 @@ describe('like Node.js', () => {
       'v1/index.js': 'module.exports = __dirname.slice(-2)',
     }));
 
+  it('only strips the types from a CommonJS TypeScript file if there is no loader', () =>
+    expectLikeNode({
+      'main.cjs': `(async () => {
+        for (const name of ['imports.ts', 'exports.ts', 'unused.ts', 'meta.ts', 'types.ts', 'indirect.ts',
+          'untyped/detected.ts', 'untyped/imports.cts']) {
+          try { console.log(name, require('./' + name).one); } catch (error) { console.log(name, error.name); }
+        }
+        console.log(await import('./imported.ts').catch((error) => error.name));
+      })();`,
+      'package.json': '{ "type": "commonjs" }',
+      'imports.ts': `import { sep } from 'node:path'; exports.one = sep.length as number;`,
+      'exports.ts': 'export const one: number = 1;',
+      'unused.ts': `import { type Stats } from 'node:fs'; exports.one = 1;`,
+      'meta.ts': 'exports.one = import.meta.url;',
+      'types.ts': `import type { Stats } from 'node:fs'; export type One = 1; exports.one = 1; import('node:fs');`,
+      'indirect.ts': `module.exports = require('./exports.ts');`,
+      'imported.ts': 'export const one: number = 1;',
+      'untyped/package.json': '{}',
+      'untyped/detected.ts': 'export const one: number = 1;',
+      'untyped/imports.cts': 'export const one: number = 1;',
+    }));
+
+  it.for([
+    `require.extensions['.ts'] = (module, file) => module._compile(read(file), file);`,
+    `require('node:module').registerHooks({ load: (url, _, next) => ({ ...next(url), format: 'module' }) });`,
+  ])('lets a program register its own TypeScript loader: %s', (register) =>
+    expectLikeNode({
+      'main.js': `
+        const read = (file) => require('node:fs').readFileSync(file, 'utf8');
+        ${register}
+        console.log(require('./one.ts').one);`,
+      'package.json': '{ "type": "commonjs" }',
+      'one.ts': 'export const one = 1;',
+    }),
+  );
+
   it('finds required modules in NODE_PATH', () =>
     expectLikeNode({ 'main.cjs': "require('greet');", 'src/greet.js': 'console.log(1);' }, [], {
       NODE_PATH: 'lib:src',
@@ -328,6 +364,50 @@ describe('TypeScript', () => {
       'tsconfig.json': '{ "compilerOptions": { "module": "commonjs", "paths": { "@lib/*": ["./lib/*"] } } }',
     });
     expect(await simulate(program)).toEqual(['1']);
+  });
+
+  describe('compiles a CommonJS file with imports', () => {
+    const files = {
+      'package.json': '{ "type": "commonjs" }',
+      'prints.ts': `import { one } from './one.ts'; console.log(one);`,
+      'one.ts': 'export const one: number = 1;',
+    };
+
+    it('for a TypeScript entry point, even through JavaScript', async () => {
+      const program = writeProject({ 'main.ts': `import './a.js';`, 'a.js': `require('./prints.ts');`, ...files });
+      expect(await simulate(program)).toEqual(['1']);
+    });
+
+    it("for a worker's TypeScript entry point", async () => {
+      const main = `new (require('node:worker_threads').Worker)('./prints.ts');`;
+      expect(await simulate(writeProject({ 'main.js': main, ...files }))).toEqual(['1']);
+    });
+
+    it('only if the options name a loader', async () => {
+      const program = writeProject({
+        'main.js': `require('./prints.ts');`,
+        env: 'NODE_OPTIONS=--import=tsx',
+        ...files,
+      });
+      expect(await simulate(program, { nodeOptions: ['-r', 'ts-node/register'] })).toEqual(['1']);
+      expect(await simulate(program, { nodeOptions: ['--env-file=env'] })).toEqual(['1']);
+      expect((await simulate(program))[0]).toMatch(/\/app\/prints.ts is CommonJS.*name it in nodeOptions/);
+    });
+
+    it('for a substitute', async () => {
+      const program = writeProject({ 'main.js': `import('absent');`, ...files });
+      expect(await simulate(program, { substitutes: { absent: path.join(program, '../prints.ts') } })).toEqual(['1']);
+    });
+
+    it("for a package that hasn't been built", async () => {
+      const program = writeProject({
+        'main.js': `require('unbuilt');`,
+        'node_modules/unbuilt/package.json': '{ "type": "commonjs", "main": "index.js" }',
+        'node_modules/unbuilt/index.ts': `import '../../prints.ts';`,
+        ...files,
+      });
+      expect(await simulate(program)).toEqual(['1']);
+    });
   });
 
   it('explains that standard decorators need esbuild', async () => {
