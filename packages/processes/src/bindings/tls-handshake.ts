@@ -5,6 +5,7 @@
 import process from 'node:process';
 import type { Duplex } from 'node:stream';
 import { TLS_HELLO_START } from '@barksim/wire';
+import { ConnectionHandle } from './handles/connection-handle.ts';
 
 export interface Hello {
   readonly servername?: string | undefined;
@@ -64,6 +65,11 @@ export function receiveHello(
   let text = '';
   let hasEnded = false;
   let isComplete = false;
+  // An HTTP parser that read from the handle directly would receive the handshake line.
+  const allowDirectReads = (isAllowed: boolean): void => {
+    const handle: unknown = Reflect.get(socket, '_handle');
+    if (handle instanceof ConnectionHandle) handle.isStreamBase = isAllowed;
+  };
   const release = (): void => {
     Reflect.deleteProperty(socket, 'push');
     const rest = text.slice(text.indexOf('\n') + 1);
@@ -77,10 +83,12 @@ export function receiveHello(
     const hasLine = isOther || text.includes('\n');
     if (isComplete || !(hasLine || hasEnded)) return true;
     isComplete = true;
+    allowDirectReads(true);
     onHello(hasLine ? parseHello(text.split('\n', 1)[0]!) : undefined, release);
     return true;
   };
   const buffered = socket.read(socket.readableLength) as Buffer | null;
   socket.push = take;
+  allowDirectReads(false);
   if (buffered !== null) process.nextTick(take, buffered);
 }

@@ -478,3 +478,18 @@ it.each(['closeIdleConnections', 'closeAllConnections'])('closes the oldest conn
   });
   expect(output['server']).toEqual(['012345', '012345', '012345']);
 });
+
+it('lets an HTTP server take over a TLS socket whose handshake is still in progress', async () => {
+  const { output } = await runPrograms({
+    server: `
+      import http from 'node:http';
+      import net from 'node:net';
+      import tls from 'node:tls';
+      const server = http.createServer((_request, response) => response.end('secure'));
+      const secure = (socket) => new tls.TLSSocket(socket, { isServer: true });
+      net.createServer((socket) => server.emit('connection', secure(socket))).listen(443);
+    `,
+    client: `console.log(await (await fetch('https://server')).text());`,
+  });
+  expect(output['client']).toEqual(['secure']);
+});
