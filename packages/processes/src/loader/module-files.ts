@@ -18,10 +18,11 @@ import { noteInput } from '../paths/real-inputs.ts';
 import type { ModuleFormat } from './compile-module.ts';
 import { hasAddedExtension, isTypeScript } from './find-module.ts';
 import { formatOf, needsLoader, packageTypeOf } from './module-format.ts';
-import { askNode, askNodeInFolders, FOUND } from './node-resolver.ts';
+import { askNode, askNodeInFolders, FOUND, resolveExports } from './node-resolver.ts';
 import { resolveInFolders, resolveModule, type ResolvedBy } from './resolve-module.ts';
 
 const PATH = /^(?:\.\.?(?:\/|$)|\/)/;
+const PACKAGE_NAME = /^(?:@[^/]+\/)?[^/]*/;
 const ENDINGS = ['', '.js', '.json', '.ts', '/index.js', '/index.json', '/index.ts'];
 
 /** A trailing `.` or `..` always means a directory, even if a sibling file has the same name plus an extension. */
@@ -56,12 +57,12 @@ export class ModuleFiles {
   readonly #compiled = new Set<string>();
   #namesLoader = false;
   #hasTypeScriptLoader: boolean;
-  #nodePath: string | undefined;
+  #nodePath: readonly string[];
 
   constructor(guest: Guest) {
     this.#guest = guest;
     this.#hasTypeScriptLoader = isTypeScript(guest.options.file);
-    this.#nodePath = guest.options.env['NODE_PATH'];
+    this.#nodePath = splitNodePath(guest.options.env['NODE_PATH']);
   }
 
   /** Takes over the job of the TypeScript loader that these Node.js options name, if any. */
@@ -73,7 +74,7 @@ export class ModuleFiles {
 
   /** Reloads `NODE_PATH`. Changing the variable has no effect until the program requests a reload. */
   rereadNodePath(): void {
-    this.#nodePath = this.#guest.process.env['NODE_PATH'];
+    this.#nodePath = splitNodePath(this.#guest.process.env['NODE_PATH']);
   }
 
   formatOf(file: string, source: string): ModuleFormat {
@@ -140,12 +141,16 @@ export class ModuleFiles {
 
   /** Resolves a package request for a module whose `paths` the program has changed. */
   #resolveInFolders(specifier: string, importer: string, folders: readonly string[]): string {
+    const file = this.#findInFolders(toHostPackage(specifier), importer, [...folders, ...this.#nodePath]);
+    if (file !== undefined) return file;
+    throw toNodeError(cannotFind(specifier, importer), 'require');
+  }
+
+  /** Searches folders for a package request, as `require` does. Throws if a package rejects the request. */
+  #findInFolders(request: string, importer: string, folders: readonly string[]): string | undefined {
     const { project, process } = this.#guest;
-    const request = toHostPackage(specifier);
     const absolute = folders.map((folder) => path.resolve(process.cwd(), folder));
-    const onSimulatedDisk = absolute
-      .map((folder) => path.resolve(folder, request))
-      .map((target) => this.#findWritten(target) ?? this.#findBehindLink(target, importer, 'require'));
+    const onSimulatedDisk = absolute.map((folder) => this.#findWrittenIn(folder, request, importer, 'require'));
     const first = onSimulatedDisk.findIndex(Boolean);
     const realFolders = (first < 0 ? absolute : absolute.slice(0, first)).flatMap((each) => this.#toRealFolders(each));
     const origin = project.toSearchPath(project.toHost(importer));
@@ -155,9 +160,9 @@ export class ModuleFiles {
       const isChecked = hasAddedExtension(real) && !this.#hasTypeScriptLoader && !isTypeScript(importer);
       if (!isChecked || outcome() === FOUND) return real;
     }
-    const file = onSimulatedDisk[first] ?? this.#findInNodePath(request, importer, 'require');
-    if (file !== undefined) return file;
-    throw toNodeError(`Cannot find module '${specifier}' imported from ${importer}`, 'require', outcome());
+    const code = outcome() ?? '';
+    if (code in PACKAGE_ERRORS) throw toNodeError(cannotFind(request, importer), 'require', code);
+    return orThrow(onSimulatedDisk[first]);
   }
 
   /** Returns the real folders to search for a folder in `module.paths`, or none if it's outside the project. */
@@ -229,7 +234,7 @@ export class ModuleFiles {
     if (file === undefined)
       return isPath
         ? this.#findBehindLink(targetOf(request, importer), importer, by)
-        : (this.#findWrittenPackage(request, importer) ?? this.#findInNodePath(request, importer, by));
+        : (this.#findWrittenPackage(request, importer, by) ?? this.#findInNodePath(request, importer, by));
     return findChange(this.#guest, file) === 'removed' ? undefined : file;
   }
 
@@ -243,15 +248,15 @@ export class ModuleFiles {
 
   /** Searches `NODE_PATH`. As in Node.js, this only applies to CommonJS, which TypeScript usually compiles to. */
   #findInNodePath(request: string, importer: string, by: ResolvedBy): string | undefined {
+    if (this.#nodePath.length === 0 || request.startsWith('#')) return undefined;
     if (by === 'import' && !isTypeScript(importer)) return undefined;
-    const { workingDirectory } = this.#guest;
-    const folders = (this.#nodePath ?? '').split(':').filter(Boolean);
-    return folders
-      .map((folder) => this.#find(path.resolve(workingDirectory, folder, request), importer, by))
-      .find(Boolean);
+    const { project } = this.#guest;
+    // An installed package that rejects the request ends the search.
+    const code = askNode(request, project.toSearchPath(project.toHost(importer)), by) ?? '';
+    return code in PACKAGE_ERRORS ? undefined : this.#findInFolders(request, importer, this.#nodePath);
   }
 
-  /** Finds a module on the simulated disk. Packages there support `main`, but not `exports`. */
+  /** Finds a file, or a directory's `main` file, on the simulated disk. */
   #findWritten(target: string): string | undefined {
     const manifest = `${target}/package.json`;
     const { main = '.' } = this.#isWritten(manifest) ? (JSON.parse(this.read(manifest)) as { main?: string }) : {};
@@ -259,10 +264,25 @@ export class ModuleFiles {
     return ENDINGS.map((ending) => name + ending).find((file) => this.#isWritten(file));
   }
 
-  #findWrittenPackage(request: string, importer: string): string | undefined {
-    const directory = path.dirname(importer);
-    const file = this.#findWritten(path.resolve('/', directory, 'node_modules', request));
-    return file ?? (directory === path.dirname(directory) ? undefined : this.#findWrittenPackage(request, directory));
+  #findWrittenPackage(request: string, importer: string, by: ResolvedBy): string | undefined {
+    if (!hasChanges(this.#guest)) return undefined;
+    const folders = nodeModulePaths(path.dirname(importer));
+    return orThrow(folders.map((folder) => this.#findWrittenIn(folder, request, importer, by)).find(Boolean));
+  }
+
+  /** Finds a package request in one folder of the simulated disk. Returns an error if `exports` rejects it. */
+  #findWrittenIn(folder: string, request: string, importer: string, by: ResolvedBy): string | Error | undefined {
+    const find = (target: string): string | undefined =>
+      this.#findWritten(target) ?? this.#findBehindLink(target, importer, by);
+    const [name] = PACKAGE_NAME.exec(request)!;
+    const manifest = find(path.join(folder, name, 'package.json'));
+    const { exports = null } = manifest === undefined ? {} : (JSON.parse(this.read(manifest)) as { exports?: unknown });
+    if (exports === null) return find(path.resolve(folder, request));
+    const { file, code } = resolveExports(manifest!, exports, `.${request.slice(name.length)}`, by);
+    const isFile = file !== undefined && fs.statSync(file, { throwIfNoEntry: false })?.isFile() === true;
+    return (
+      (isFile ? this.#find(file, importer, by) : undefined) ?? toNodeError(cannotFind(request, importer), by, code)
+    );
   }
 
   #findReal(request: string, importer: string, by: ResolvedBy): string | undefined {
@@ -316,6 +336,19 @@ function toNodeError(message: string, by: ResolvedBy, code = ''): Error {
   const [type, reason] = PACKAGE_ERRORS[code] ?? [];
   if (type !== undefined) return Object.assign(new type(`${message}: ${reason}`), { code });
   return Object.assign(new Error(message), { code: by === 'import' ? 'ERR_MODULE_NOT_FOUND' : 'MODULE_NOT_FOUND' });
+}
+
+function cannotFind(request: string, importer: string): string {
+  return `Cannot find module '${request}' imported from ${importer}`;
+}
+
+function orThrow(result: string | Error | undefined): string | undefined {
+  if (typeof result === 'object') throw result;
+  return result;
+}
+
+function splitNodePath(value = ''): string[] {
+  return value.split(':').filter(Boolean);
 }
 
 /** Converts a file URL to a path. A relative import is a URL too, so it can have percent escapes. */

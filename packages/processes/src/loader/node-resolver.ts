@@ -1,11 +1,12 @@
-/** Asks Node's own resolver about a module that barksim can't find. All paths are real paths. */
+/** Asks Node's own resolver about a module that barksim can't find. Paths are real unless noted otherwise. */
 import Module, { createRequire, registerHooks } from 'node:module';
 import path from 'node:path';
-import { pathToFileURL } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { copyInternalModule } from '../bindings/internal-modules.ts';
 import { projectMap } from '../current-project.ts';
 import { onRealMachine } from '../guest/current-guest.ts';
 import { memoize } from '../memoize.ts';
-import { findModule } from './find-module.ts';
+import { conditionsOf, findModule } from './find-module.ts';
 import type { ResolvedBy } from './resolve-module.ts';
 
 /** The outcome if Node.js finds the module. Any other outcome is an error code. */
@@ -26,6 +27,28 @@ export function askNodeInFolders(request: string, importer: string, folders: rea
     let file: string | false = false;
     const outcome = outcomeOf(() => (file = _findPath(request, folders)));
     return outcome === FOUND && !file ? own : outcome;
+  });
+}
+
+/** A copy of Node's resolver that doesn't emit warnings on the real process. */
+let quietResolver: any;
+
+/** Maps a subpath through `exports` to a file or an error code. It reads no disk, so `manifest` is a simulated path. */
+export function resolveExports(
+  manifest: string,
+  exports: unknown,
+  subpath: string,
+  by: ResolvedBy,
+): { file?: string; code?: string | undefined } {
+  return onRealMachine(() => {
+    quietResolver ??= copyInternalModule('internal/modules/esm/resolve', { process: { noDeprecation: true } });
+    const url = pathToFileURL(manifest, { windows: false });
+    try {
+      const target = quietResolver.packageExportsResolve(url, subpath, { exports }, null, new Set(conditionsOf(by)));
+      return { file: fileURLToPath(target, { windows: false }) };
+    } catch (error) {
+      return { code: (error as NodeJS.ErrnoException).code };
+    }
   });
 }
 

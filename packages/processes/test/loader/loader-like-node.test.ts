@@ -186,6 +186,52 @@ describe('like Node.js', () => {
       NODE_PATH: 'lib:src',
     }));
 
+  it('follows exports in NODE_PATH, and stops at the first package that rejects a request', () =>
+    expectLikeNode(
+      {
+        'main.cjs': `
+          for (const name of ['closed', 'closed/a', 'closed/b.js', 'installed/b.js', 'short', 'missing', '#own'])
+            try { console.log(name, require(name)); } catch ({ code }) { console.log(name, code); }`,
+        'package.json': '{ "imports": { "#own": "closed" } }',
+        'first/closed/package.json': '{ "exports": { ".": "./b.js", "./a": "./a.cjs" } }',
+        'first/closed/a.cjs': 'module.exports = "a"',
+        'first/closed/b.js': 'module.exports = "b"',
+        'first/installed/b.js': 'module.exports = "open"',
+        'first/short.cjs': '',
+        'last/closed/b.js': 'module.exports = "open"',
+        'node_modules/installed/package.json': '{ "exports": {} }',
+      },
+      [],
+      { NODE_PATH: 'first:last' },
+    ));
+
+  it.for(['node_modules', 'added', 'global'])(
+    'follows exports in a package that is written or linked to %s',
+    (folder) =>
+      expectLikeNode(
+        {
+          'main.cjs': `
+          const fs = require('node:fs');
+          fs.cpSync('source', '${folder}/@my/copy', { recursive: true });
+          fs.symlinkSync('../source', '${folder}/link');
+          if (fs.existsSync('added')) module.paths.push(__dirname + '/added');
+          (async () => {
+            for (const load of [require, async (name) => (await import(name)).default])
+              for (const name of ['@my/copy', 'link'])
+                for (const subpath of ['', '/a.js', '/all/a.js', '/all/a', '/invalid', '/package.json'])
+                  try { console.log(subpath, await load(name + subpath)); } catch ({ code }) { console.log(code); }
+          })();`,
+          'source/package.json': JSON.stringify({
+            exports: { '.': { import: './a.js', require: './b.js' }, './all/*': './*', './invalid': '../main.cjs' },
+          }),
+          'source/a.js': 'module.exports = "a"',
+          'source/b.js': 'module.exports = "b"',
+        },
+        [],
+        { NODE_PATH: 'global' },
+      ),
+  );
+
   it('tries the .node extension after .json', () =>
     expectLikeNode({
       'main.cjs': "for (const name of ['./a', './b']) console.log(require.resolve(name).slice(-6));",
