@@ -48,7 +48,6 @@ import { GuestStalls } from './guest-stalls.ts';
 import { GuestSyncs } from './guest-syncs.ts';
 import { GuestTimers } from './guest-timers.ts';
 import { HostNames } from './host-names.ts';
-import { SharedMemory } from './ipc/shared-memory.ts';
 import { Jitter } from './jitter.ts';
 import { ProcessEnded } from './process-ended.ts';
 import { createProcess, type GuestProcess } from './process/process-object.ts';
@@ -106,7 +105,6 @@ export class Guest {
   /** Everything that keeps the process running besides timers. */
   readonly handles = new Set<GuestHandle>();
   readonly descriptors: Descriptors;
-  readonly sharedMemory: SharedMemory;
   readonly topLevelCalls: TopLevelCalls;
   readonly busyLoops = new BusyLoops(this);
   readonly changes: OwnChanges;
@@ -152,8 +150,6 @@ export class Guest {
   isExiting = false;
   /** Set while the `exit` listeners are waiting for promise reactions to finish. */
   #isExitPostponed = false;
-  /** Set while code is still running after the thread has exited. */
-  #restoreSharedMemory: (() => void) | undefined = undefined;
   #workingDirectory = WORKING_DIRECTORY;
   /** A `Host` whose timers are routed to this thread. Undefined for the main process, which uses the node's own. */
   readonly #host: Host | undefined;
@@ -167,7 +163,6 @@ export class Guest {
     this.options = options;
     this.changes = new OwnChanges(options.createDevice !== undefined);
     this.descriptors = mainThread?.descriptors ?? new Descriptors(this);
-    this.sharedMemory = mainThread?.sharedMemory ?? new SharedMemory();
     this.umask = options.child?.parent.mainThread.umask ?? 0o022;
     this.project = new Project(options, (file, remedy) => this.#reportHidden(file, remedy));
     const findStall = (dateMicros: number | undefined): number =>
@@ -258,7 +253,7 @@ export class Guest {
         this.fail(error, 'uncaughtException');
       }
       this.#drain();
-      if (before !== this && this.isDead) this.#finishExit();
+      if (before !== this && this.#isExitPostponed) this.#resumeExit();
     } finally {
       // `enterWith` and errors in ticks leave their async context behind, where the next event would inherit it.
       contextFrames().set(frame);
@@ -361,7 +356,7 @@ export class Guest {
     this.isExiting = true;
     // A listener might wait for another thread, which can't run while this one is inside a promise reaction.
     this.#isExitPostponed = hasListeners && this.#hasOtherThreads();
-    if (this.#isExitPostponed) this.halt(this.process.exitCode ?? 0);
+    if (this.#isExitPostponed) this.exitCode = this.process.exitCode ?? 0;
     else this.#exit(hasListeners, by);
   }
 
@@ -369,23 +364,11 @@ export class Guest {
     return this.machine.guests.some((guest) => guest !== this && guest.mainThread === this.mainThread);
   }
 
-  /** Ends the thread without running its `exit` listeners. Whatever code still runs in this event has no effect. */
-  halt(code: number): void {
-    if (this.isDead) return;
-    this.exitCode = code;
-    if (this.isRunning && this.#hasOtherThreads()) this.#restoreSharedMemory = this.sharedMemory.save();
-  }
-
-  /** Undoes the writes that followed the exit, and runs the `exit` listeners if they were postponed. */
-  #finishExit(): void {
-    this.#restoreSharedMemory?.();
-    this.#restoreSharedMemory = undefined;
-    if (!this.#isExitPostponed) return;
+  #resumeExit(): void {
     this.#isExitPostponed = false;
     this.exitCode = undefined;
     this.#exit(true, 'runtime');
     this.#drain();
-    this.#finishExit();
   }
 
   #exit(hasListeners: boolean, by: 'program' | 'runtime'): void {
@@ -396,7 +379,7 @@ export class Guest {
       this.fail(error, 'uncaughtException');
     }
     if (!this.isDead) this.stalls.release();
-    this.halt(this.process.exitCode ?? 0);
+    this.exitCode ??= this.process.exitCode ?? 0;
   }
 
   /**

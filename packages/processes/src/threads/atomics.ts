@@ -11,7 +11,6 @@ import type { Micros } from '@barksim/sim-core';
 import { notSimulated, reportRefusal } from '../errors/not-simulated.ts';
 import { findCurrentGuest } from '../guest/current-guest.ts';
 import type { Guest } from '../guest/guest.ts';
-import { ProcessEnded } from '../guest/process-ended.ts';
 import { memoize } from '../memoize.ts';
 import { Pause, takePermissionToPause } from './pauses.ts';
 
@@ -104,7 +103,6 @@ function wait(...args: WaitArguments): string | Pause {
   const mayPause = takePermissionToPause();
   const guest = findCurrentGuest();
   if (guest === null) return real.wait(...args);
-  if (guest.isDead) throw new ProcessEnded();
   const [array, index, value, timeoutMillis] = args;
   const timeoutMicros = toMicros(timeoutMillis);
   // This also validates the arguments.
@@ -139,7 +137,6 @@ function notify(array: Int32Array, index: number, count = Infinity): number {
   const guest = findCurrentGuest();
   const realCount = real.notify(array, index, count);
   if (guest === null) return realCount;
-  if (guest.isDead) throw new ProcessEnded();
   const cell = cellOf(array, index);
   const waiters = waitersOf(guest.mainThread);
   const waiting = [...waiters].filter((waiter) => !waiter.guest.isDead && isSameCell(cell, waiter.cell));

@@ -224,7 +224,6 @@ export function pack(value: unknown, transfer: readonly unknown[] = []): Envelop
   transferredPorts = ports;
   try {
     const data = cloneInPlace(value, { transfer: others });
-    currentGuest().sharedMemory.addFrom(data);
     return { data, ports: ports.map((port) => MessagePort.release(port)!) };
   } finally {
     transferredPorts = outer;

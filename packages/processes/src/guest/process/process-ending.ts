@@ -28,7 +28,7 @@ export function createEnding(guest: Guest): object {
       throw new ProcessEnded();
     },
     reallyExit(code?: unknown): never {
-      guest.halt(Number(code ?? 0));
+      guest.exitCode ??= Number(code ?? 0);
       throw new ProcessEnded();
     },
     abort: (): never => {
