@@ -28,18 +28,11 @@ exiting.reallyExit = (code) => {
   return reallyExit(status ?? EXIT.usage);
 };
 
-// If the event loop runs empty instead, Node.js reads the exit code after the last `exit` listener.
-const emit = process.emit.bind(process);
-process.emit = ((...args: Parameters<typeof emit>) => {
-  const hasListeners = emit(...args);
-  if (args[0] === 'exit' && status !== undefined) process.exitCode = status;
-  return hasListeners;
-}) as typeof emit;
-
-process.on('beforeExit', () => {
-  if (status !== undefined) return;
-  printProblem(terminal, 'the command is waiting for a promise that can never settle');
-  status = EXIT.harness;
+process.once('beforeExit', () => {
+  if (status === undefined) printProblem(terminal, 'the command is waiting for a promise that can never settle');
+  status ??= EXIT.harness;
+  // Node.js would exit without calling `reallyExit`, so do it ourselves once the user's listeners have finished.
+  setImmediate(() => process.prependListener('beforeExit', () => process.exit()));
 });
 
 // By default Node.js would exit with 1, which looks like a violation.
@@ -58,4 +51,5 @@ if (process.argv.includes('--strict') || process.argv.includes('--verify'))
 if (process.argv.includes('--json') || process.argv.includes('--dap')) globalThis.console = new Console(process.stderr);
 
 status = await runCommandLine({ args: process.argv.slice(2), project: projectOfProcess(), terminal });
+process.exitCode = status;
 setTimeout(() => process.exit(), LINGER_MILLIS).unref();

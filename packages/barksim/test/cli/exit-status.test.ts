@@ -65,6 +65,7 @@ it.for([
   ['exits from a listener', 'process.on("exit", () => process.exit(0))', { status: 1 }],
   ['exits without listeners', 'process.reallyExit(0)', { status: 2 }],
   ['resets it late', 'process.on("beforeExit", () => process.on("exit", () => (process.exitCode = 0)))', { status: 1 }],
+  ['resets it in a reaction', 'process.on("exit", async () => (process.exitCode = await 0))', { status: 1 }],
   ['leaves a timer running', 'setInterval(() => {}, 1000)', { status: 1 }],
 ] as const)("a failing run doesn't pass or hang if its scenario file %s", SLOW, async ([, code, expected]) => {
   writeProject({ 'tiny.sim.mjs': `${readProjectFile('tiny.sim.mjs')}\n${code};` });
@@ -74,6 +75,7 @@ it.for([
 it.for([
   ['throws', "process.nextTick(() => { throw new Error('port in use'); })", /port in use\.\s+Every worker thread/],
   ['exits', 'process.exit(0)', /process\.exit\(0\)[^]*Every\s+worker\s+thread/],
+  ['catches an exit', 'try { process.exit(0) } catch {}', /process\.exit\(0\)/],
 ] as const)('a scenario file that %s in a worker thread is a usage error', SLOW, async ([, statement, message]) => {
   const code = `
     import { isMainThread } from 'node:worker_threads';

@@ -19,9 +19,13 @@ export interface WorkerTask extends BatchTask {
 // Send the scenario's logging to stderr, because stdout is reserved for the report.
 globalThis.console = new Console(process.stderr);
 
+/** Kept until the task ends, because the scenario's code may catch it. */
+let exitError: ScenarioError | undefined;
+
 // The pool doesn't notice a thread that exits, and would wait for its task forever.
 process.exit = (code) => {
-  throw new ScenarioError(`your scenario or one of its imports called process.exit(${code ?? ''})`);
+  exitError = new ScenarioError(`your scenario or one of its imports called process.exit(${code ?? ''})`);
+  throw exitError;
 };
 syncBuiltinESMExports();
 
@@ -42,5 +46,7 @@ export default async function runTask(task: WorkerTask): Promise<BatchResult> {
     reportPhase(task.phase, 'running');
     return limit(position, () => runSeed(variant, seed, options));
   };
-  return callFromEventLoop(() => runBatch(scenario, task, run, { limit, sharesProfile: true }));
+  const result = await callFromEventLoop(() => runBatch(scenario, task, run, { limit, sharesProfile: true }));
+  if (exitError !== undefined) throw exitError;
+  return result;
 }
