@@ -121,6 +121,8 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
   /** Delivers buffered data for as long as the process keeps reading. As in Node.js, ticks run between two reads. */
   #passOn(): void {
     while (this.#canPassOn) {
+      // A listener can block its thread in `Atomics.wait`. `enter` then waits until the thread wakes up.
+      if (this.#guest.blocking.isBlocked) return this.#guest.enter(() => this.#passOn());
       this.#scope.call(this.#read, this);
       if (this.#canPassOn) this.#guest.enter(() => {});
     }
