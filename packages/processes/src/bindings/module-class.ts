@@ -89,8 +89,8 @@ export function createCommonJs(system: ModuleSystem): CommonJs {
   ): string {
     const importerIn = (directory: string): string => path.resolve(system.process.cwd(), directory, 'noop.js');
     const own = parent?.filename || importerIn('.');
-    // Without any folder to search, Node.js still finds absolute paths, `#` imports and the importer's own package.
     const paths = request.startsWith('#') ? undefined : options?.paths;
+    // Without any folder to search, Node.js still finds absolute paths and the importer's own package.
     if (paths?.length === 0 && RELATIVE.test(request))
       throw codedError('MODULE_NOT_FOUND', `Cannot find module '${request}'`);
     const importers = paths?.length ? paths.map(importerIn) : [own];

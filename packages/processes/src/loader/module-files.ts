@@ -51,7 +51,7 @@ export class ModuleFiles {
   /** Real files that `resolve` has returned. They can be resolved again, even if they're outside the project. */
   readonly #found = new Set<string>();
   /**
-   * Files that stand for compiled code even without a loader: TypeScript entry files, substitutes, TypeScript files
+   * Files that barksim compiles even without a loader: TypeScript entry files, substitutes, TypeScript files
    * that were found under another name, and everything that they import.
    */
   readonly #compiled = new Set<string>();

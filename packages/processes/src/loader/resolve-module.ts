@@ -30,9 +30,16 @@ export function resolveModule(request: string, importer: string, by: ResolvedBy)
   return file;
 }
 
+const resolvedInFolders = projectMap<string, string>();
+
 /** Resolves a package request in the given folders, using real paths. */
 export function resolveInFolders(request: string, importer: string, folders: readonly string[]): string | undefined {
   noteInput('folders', request, importer, ...folders);
+  const key = [request, importer, ...folders].join('\0');
+  const known = resolvedInFolders.get(key);
+  if (known !== undefined) return known;
   const file = findInFolders(request, importer, folders).path;
-  return file === undefined || outsideOfGuests(() => misspellsPackage(request, importer, file)) ? undefined : file;
+  if (file === undefined || outsideOfGuests(() => misspellsPackage(request, importer, file))) return undefined;
+  resolvedInFolders.set(key, file);
+  return file;
 }
