@@ -148,6 +148,8 @@ export class Guest {
   hasRunOutOfWork = false;
   /** Once set, ticks are dropped and `process.exit` skips the listeners. A canceled exit leaves it set. */
   isExiting = false;
+  /** Whether `end` is running the `exit` listeners. The thread can't be suspended, because it has no later event. */
+  isInLastListeners = false;
   /** Set while the `exit` listeners are waiting for promise reactions to finish. */
   #isExitPostponed = false;
   #workingDirectory = WORKING_DIRECTORY;
@@ -372,11 +374,15 @@ export class Guest {
   }
 
   #exit(hasListeners: boolean, by: 'program' | 'runtime'): void {
+    const wasInLastListeners = this.isInLastListeners;
+    this.isInLastListeners = true;
     try {
       if (hasListeners) this.process.emit('exit', this.process.exitCode ?? 0);
     } catch (error) {
       if (by === 'program') throw error;
       this.fail(error, 'uncaughtException');
+    } finally {
+      this.isInLastListeners = wasInLastListeners;
     }
     if (!this.isDead) this.stalls.release();
     this.exitCode ??= this.process.exitCode ?? 0;

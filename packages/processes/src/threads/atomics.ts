@@ -108,7 +108,7 @@ function wait(...args: WaitArguments): string | Pause {
   // This also validates the arguments.
   const atOnce = real.wait(array, index, value, 0);
   if (atOnce === 'not-equal' || timeoutMicros === 0) return atOnce;
-  if (!mayPause) return waitInCall(guest, cellOf(array, index), timeoutMicros);
+  if (!mayPause || guest.isInLastListeners) return waitInCall(guest, cellOf(array, index), timeoutMicros);
   const pause = new Pause();
   waitForTask(guest, cellOf(array, index), timeoutMicros, (outcome) =>
     guest.blocking.unblock(() => pause.resume(() => outcome)),
