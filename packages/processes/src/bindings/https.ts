@@ -10,6 +10,16 @@ import { acceptTls, SECURE_SERVER } from './tls.ts';
 
 const PORT = 443;
 
+/** Turns a new HTTP server into an HTTPS server, given its constructor arguments. */
+function secureServer(server: http.Server, args: readonly any[]): void {
+  // The HTTP parser starts after the handshake.
+  for (const listener of server.listeners('connection')) server.on('secureConnection', listener as () => void);
+  server.removeAllListeners('connection');
+  const options = typeof args[0] === 'object' ? args[0] : {};
+  acceptTls(server, { ...(options?.ALPNCallback === undefined && { ALPNProtocols: ['http/1.1'] }), ...options });
+  server.on('tlsClientError', (error, socket) => server.emit('clientError', error, socket));
+}
+
 export function createHttps(simulatedHttp: typeof http, simulatedTls: typeof tls): typeof https {
   class Agent extends simulatedHttp.Agent {
     readonly defaultPort = PORT;
@@ -23,13 +33,14 @@ export function createHttps(simulatedHttp: typeof http, simulatedTls: typeof tls
   class Server extends simulatedHttp.Server {
     constructor(...args: any[]) {
       super(...args);
-      // The HTTP parser starts after the handshake.
-      for (const listener of this.listeners('connection')) this.on('secureConnection', listener as () => void);
-      this.removeAllListeners('connection');
-      const options = typeof args[0] === 'object' ? args[0] : {};
-      acceptTls(this, { ...(options?.ALPNCallback === undefined && { ALPNProtocols: ['http/1.1'] }), ...options });
-      this.on('tlsClientError', (error, socket) => this.emit('clientError', error, socket));
+      secureServer(this, args);
     }
+  }
+
+  /** Supports ES5-style subclasses, which call the constructor on their own instance. */
+  function initializeServer(this: http.Server, ...args: any[]): void {
+    Reflect.apply(simulatedHttp.Server, this, args);
+    secureServer(this, args);
   }
 
   Object.assign(Server.prototype, SECURE_SERVER);
@@ -46,7 +57,7 @@ export function createHttps(simulatedHttp: typeof http, simulatedTls: typeof tls
     Agent: callableClass(Agent),
     /** Programs can replace this agent. */
     globalAgent: new Agent({ keepAlive: true, scheduling: 'lifo', timeout: 5_000 }),
-    Server: callableClass(Server),
+    Server: callableClass(Server, initializeServer),
     createServer: (...args: any[]) => new Server(...args),
     request,
     get: (...args: any[]) => endRequest(request(...args)),

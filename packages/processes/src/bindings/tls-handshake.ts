@@ -73,7 +73,8 @@ export function receiveHello(
   const release = (): void => {
     Reflect.deleteProperty(socket, 'push');
     const rest = text.slice(text.indexOf('\n') + 1);
-    if (rest !== '') socket.push(Buffer.from(rest, 'latin1'));
+    // Push even an empty rest. It completes the pending read, and a stream may block its writer until the next one.
+    socket.push(Buffer.from(rest, 'latin1'));
     if (hasEnded) socket.push(null);
   };
   const take = (chunk: Uint8Array | string | null): boolean => {

@@ -198,6 +198,15 @@ function mergeArguments(args: readonly unknown[]): any {
   return Object.assign(target, host !== undefined && { host }, ...args.filter((each) => typeof each === 'object'));
 }
 
+const serverOptionsOf = ([first]: readonly any[]): Options => (typeof first === 'object' && first) || {};
+
+/** Turns a new TCP server into a TLS server, given its constructor arguments. */
+function secureServer(server: net.Server, args: readonly any[]): void {
+  const listener = args.find((each) => typeof each === 'function');
+  if (listener !== undefined) server.on('secureConnection', listener);
+  acceptTls(server, serverOptionsOf(args));
+}
+
 export function createTls(simulatedNet: typeof net): typeof tls {
   class TLSSocket extends simulatedNet.Socket {
     static override [Symbol.hasInstance](value: unknown): boolean {
@@ -230,18 +239,21 @@ export function createTls(simulatedNet: typeof net): typeof tls {
 
   class Server extends simulatedNet.Server {
     constructor(...args: any[]) {
-      const options = (typeof args[0] === 'object' && args[0]) || {};
-      super(options);
-      const listener = args.find((each) => typeof each === 'function');
-      if (listener !== undefined) this.on('secureConnection', listener);
-      acceptTls(this, options);
+      super(serverOptionsOf(args));
+      secureServer(this, args);
     }
   }
   Object.assign(Server.prototype, SECURE_SERVER);
 
+  /** Supports ES5-style subclasses, which call the constructor on their own instance. */
+  function initializeServer(this: net.Server, ...args: any[]): void {
+    Reflect.apply(simulatedNet.Server, this, [serverOptionsOf(args)]);
+    secureServer(this, args);
+  }
+
   return copyModule(tls, {
     TLSSocket: callableClass(TLSSocket),
-    Server: callableClass(Server),
+    Server: callableClass(Server, initializeServer),
     connect,
     createServer: (...args: any[]) => new Server(...args),
     createSecureContext,
