@@ -19,7 +19,7 @@ export interface WorkerTask extends BatchTask {
 // Send the scenario's logging to stderr, because stdout is reserved for the report.
 globalThis.console = new Console(process.stderr);
 
-/** Kept until the task ends, because the scenario's code may catch it. */
+/** Thrown again after a run, because the scenario's code may have caught it. */
 let exitError: ScenarioError | undefined;
 
 // The pool doesn't notice a thread that exits, and would wait for its task forever.
@@ -44,9 +44,9 @@ export default async function runTask(task: WorkerTask): Promise<BatchResult> {
   const run: RunInBatch = (variant, seed, options, position) => {
     prepareRun({ scenario, options });
     reportPhase(task.phase, 'running');
-    return limit(position, () => runSeed(variant, seed, options));
+    const report = limit(position, () => runSeed(variant, seed, options));
+    if (exitError !== undefined) throw exitError;
+    return report;
   };
-  const result = await callFromEventLoop(() => runBatch(scenario, task, run, { limit, sharesProfile: true }));
-  if (exitError !== undefined) throw exitError;
-  return result;
+  return callFromEventLoop(() => runBatch(scenario, task, run, { limit, sharesProfile: true }));
 }
