@@ -16,6 +16,8 @@ const terminal = createTerminal(process, process.env, findCommandName(process.en
 const LINGER_MILLIS = 2_000;
 
 let status: ExitStatus | undefined;
+/** The original function, in case a scenario replaces it with a stub. */
+const exit = process.exit.bind(process);
 
 // The user's code runs in this process, but mustn't choose its exit status. `process.exit` ends in `reallyExit`.
 const exiting = process as typeof process & { reallyExit(code?: number): never };
@@ -28,11 +30,18 @@ exiting.reallyExit = (code) => {
   return reallyExit(status ?? EXIT.usage);
 };
 
-process.once('beforeExit', () => {
-  if (status === undefined) printProblem(terminal, 'the command is waiting for a promise that can never settle');
-  status ??= EXIT.harness;
-  // Node.js would exit without calling `reallyExit`, so do it ourselves once the user's listeners have finished.
-  setImmediate(() => process.prependListener('beforeExit', () => process.exit()));
+// If the event loop runs empty instead, Node.js reads the exit code after the `exit` listeners and their reactions.
+const emit = process.emit.bind(process);
+process.emit = ((...args: Parameters<typeof emit>) => {
+  const hasListeners = emit(...args);
+  if (args[0] === 'exit') void Promise.resolve().then(() => (process.exitCode = status ?? EXIT.harness));
+  return hasListeners;
+}) as typeof emit;
+
+process.on('beforeExit', () => {
+  if (status !== undefined) return;
+  printProblem(terminal, 'the command is waiting for a promise that can never settle');
+  status = EXIT.harness;
 });
 
 // By default Node.js would exit with 1, which looks like a violation.
@@ -40,7 +49,7 @@ process.on('uncaughtException', (error) => {
   const isUserError = findUserErrorLocation(error) !== undefined;
   printHarnessError(terminal, isUserError ? 'uncaught error in your code' : 'internal error', error);
   status = isUserError ? EXIT.usage : EXIT.harness;
-  process.exit();
+  exit();
 });
 
 // A module can grab a reference to a real clock as it loads, so strict runs intercept clocks before any scenario loads.
@@ -51,5 +60,4 @@ if (process.argv.includes('--strict') || process.argv.includes('--verify'))
 if (process.argv.includes('--json') || process.argv.includes('--dap')) globalThis.console = new Console(process.stderr);
 
 status = await runCommandLine({ args: process.argv.slice(2), project: projectOfProcess(), terminal });
-process.exitCode = status;
-setTimeout(() => process.exit(), LINGER_MILLIS).unref();
+setTimeout(() => exit(), LINGER_MILLIS).unref();

@@ -66,6 +66,7 @@ it.for([
   ['exits without listeners', 'process.reallyExit(0)', { status: 2 }],
   ['resets it late', 'process.on("beforeExit", () => process.on("exit", () => (process.exitCode = 0)))', { status: 1 }],
   ['resets it in a reaction', 'process.on("exit", async () => (process.exitCode = await 0))', { status: 1 }],
+  ['replaces process.exit', 'process.exit = () => {}; setInterval(() => {}, 1000)', { status: 1 }],
   ['leaves a timer running', 'setInterval(() => {}, 1000)', { status: 1 }],
 ] as const)("a failing run doesn't pass or hang if its scenario file %s", SLOW, async ([, code, expected]) => {
   writeProject({ 'tiny.sim.mjs': `${readProjectFile('tiny.sim.mjs')}\n${code};` });
