@@ -73,7 +73,7 @@ export function receiveHello(
   const release = (): void => {
     Reflect.deleteProperty(socket, 'push');
     const rest = text.slice(text.indexOf('\n') + 1);
-    // Push even an empty rest. It completes the pending read, and a stream may block its writer until the next one.
+    // Push even if no bytes remain, to complete the pending read. A stream may block its writer until the next one.
     socket.push(Buffer.from(rest, 'latin1'));
     if (hasEnded) socket.push(null);
   };

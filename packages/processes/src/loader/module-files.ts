@@ -270,13 +270,19 @@ export class ModuleFiles {
     return orThrow(folders.map((folder) => this.#findWrittenIn(folder, request, importer, by)).find(Boolean));
   }
 
-  /** Finds a package request in one folder of the simulated disk. Returns an error if `exports` rejects it. */
+  /** Finds a package request in one folder of the simulated disk. Returns an error if the package rejects it. */
   #findWrittenIn(folder: string, request: string, importer: string, by: ResolvedBy): string | Error | undefined {
     const find = (target: string): string | undefined =>
       this.#findWritten(target) ?? this.#findBehindLink(target, importer, by);
     const [name] = PACKAGE_NAME.exec(request)!;
     const manifest = find(path.join(folder, name, 'package.json'));
-    const { exports = null } = manifest === undefined ? {} : (JSON.parse(this.read(manifest)) as { exports?: unknown });
+    let exports: unknown = null;
+    try {
+      if (manifest !== undefined) ({ exports = null } = JSON.parse(this.read(manifest)) as { exports?: unknown });
+    } catch (error) {
+      if (!(error instanceof SyntaxError)) throw error;
+      return toNodeError(cannotFind(request, importer), by, 'ERR_INVALID_PACKAGE_CONFIG');
+    }
     if (exports === null) return find(path.resolve(folder, request));
     const { file, code } = resolveExports(manifest!, exports, `.${request.slice(name.length)}`, by);
     const isFile = file !== undefined && fs.statSync(file, { throwIfNoEntry: false })?.isFile() === true;

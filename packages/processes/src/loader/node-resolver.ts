@@ -33,7 +33,7 @@ export function askNodeInFolders(request: string, importer: string, folders: rea
 /** A copy of Node's resolver that doesn't emit warnings on the real process. */
 let quietResolver: any;
 
-/** Maps a subpath through `exports` to a file or an error code. It reads no disk, so `manifest` is a simulated path. */
+/** Maps a subpath through `exports` to a file or an error code. `manifest` isn't read, so it can be simulated. */
 export function resolveExports(
   manifest: string,
   exports: unknown,

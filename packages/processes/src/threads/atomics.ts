@@ -11,6 +11,7 @@ import type { Micros } from '@barksim/sim-core';
 import { notSimulated, reportRefusal } from '../errors/not-simulated.ts';
 import { findCurrentGuest } from '../guest/current-guest.ts';
 import type { Guest } from '../guest/guest.ts';
+import { ProcessEnded } from '../guest/process-ended.ts';
 import { memoize } from '../memoize.ts';
 import { Pause, takePermissionToPause } from './pauses.ts';
 
@@ -93,7 +94,10 @@ function waitInCall(guest: Guest, cell: Uint8Array, timeoutMicros: Micros): Outc
   }
   if (!waiters.delete(waiter)) return 'ok';
   const what = 'Atomics.wait in a function that barksim cannot suspend';
-  if (timeoutMicros === Infinity) notSimulated(what, 'use `Atomics.waitAsync`, or call it in an async function')();
+  const advice = guest.isInLastListeners
+    ? 'wait before you exit'
+    : 'use `Atomics.waitAsync`, or call it in an async function';
+  if (timeoutMicros === Infinity) notSimulated(what, advice)();
   if (holdsUpOthers) reportRefusal(`${what} (it times out, and no other thread runs meanwhile)`);
   guest.clock.skip(timeoutMicros);
   return 'timed-out';
@@ -103,6 +107,7 @@ function wait(...args: WaitArguments): string | Pause {
   const mayPause = takePermissionToPause();
   const guest = findCurrentGuest();
   if (guest === null) return real.wait(...args);
+  if (guest.isDead) throw new ProcessEnded();
   const [array, index, value, timeoutMillis] = args;
   const timeoutMicros = toMicros(timeoutMillis);
   // This also validates the arguments.
