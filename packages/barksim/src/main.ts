@@ -60,4 +60,5 @@ if (process.argv.includes('--strict') || process.argv.includes('--verify'))
 if (process.argv.includes('--json') || process.argv.includes('--dap')) globalThis.console = new Console(process.stderr);
 
 status = await runCommandLine({ args: process.argv.slice(2), project: projectOfProcess(), terminal });
+process.exitCode = status;
 setTimeout(() => exit(), LINGER_MILLIS).unref();
