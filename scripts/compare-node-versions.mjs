@@ -61,7 +61,7 @@ async function passesTests(node) {
     cwd,
     env: { ...process.env, BARKSIM_LONG_TESTS: '1', BARKSIM_IS_BUILT: '1' },
   });
-  if (problem !== undefined) console.error(output + errorOutput);
+  if (problem !== undefined) console.error(`${output}${errorOutput}\nvitest failed: ${problem}`);
   return problem === undefined;
 }
 

@@ -47,6 +47,7 @@ it.each(sampled(programs, 12))('%s prints the same output as Node.js', async (pr
     execFileSync(process.execPath, ['--no-warnings', ...nodeOptions, path.join(folder, program)], {
       cwd: folder,
       encoding: 'utf8',
+      timeout: 60_000,
     });
   const textOf = ({ output }: ProgramRun): string => `${output['main']!.join('\n')}\n`;
   let expected = printedInNode(cwd);

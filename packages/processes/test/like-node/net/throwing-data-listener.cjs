@@ -25,12 +25,14 @@ server.on('clientError', ({ code }, socket) => {
 
 async function send(...parts) {
   const client = net.connect(server.address().port).setNoDelay();
+  const closed = once(client, 'close');
   client.on('data', (data) => console.log(String(data).split('\r\n')[0]));
   for (const part of parts) {
     client.write(part);
     await sleep(50);
   }
-  await once(client.end(), 'close');
+  client.end();
+  await closed;
   console.log('closed');
 }
 
