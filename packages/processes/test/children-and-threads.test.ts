@@ -39,6 +39,31 @@ it('an error in an `exit` listener is a violation', async () => {
   expect(report.violations[0]?.seen).toContain('late');
 });
 
+it('an endless wait in an `exit` listener is refused after `process.exit()`', async () => {
+  const main = `
+    process.on('exit', () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0));
+    process.exit();`;
+  expect(await outputOf(main)).toContainEqual(expect.stringMatching(/; wait before you exit$/));
+});
+
+it('a thread that has exited does not continue after a wait in a `finally` block', async () => {
+  const worker = `
+    import { workerData as cell } from 'node:worker_threads';
+    try {
+      process.exit(2);
+    } finally {
+      // barksim can't suspend a call in this form.
+      Atomics['wait'](cell, 0, 0, 10);
+      Atomics.store(cell, 0, 1);
+    }`;
+  const main = `
+    import { Worker } from 'node:worker_threads';
+    const cell = new Int32Array(new SharedArrayBuffer(4));
+    new Worker('./worker.mjs', { workerData: cell }).on('exit', (code) => console.log(code, cell[0]));`;
+  const { output } = await runPrograms({ main }, { files: { 'worker.mjs': worker } });
+  expect(output['main']).toEqual(['2 0']);
+});
+
 it("pino flushes a process's final log lines through its transport", async () => {
   const main = `
     import { pino } from 'pino';

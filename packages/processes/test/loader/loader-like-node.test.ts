@@ -232,6 +232,20 @@ describe('like Node.js', () => {
       ),
   );
 
+  it('only rejects a written package with a broken manifest if the search reaches it', () =>
+    expectLikeNode({
+      'src/main.cjs': `
+        const fs = require('node:fs');
+        process.chdir(__dirname + '/..');
+        fs.cpSync('good', 'src/node_modules/shadowed', { recursive: true });
+        for (const name of ['shadowed', 'broken']) {
+          fs.mkdirSync('node_modules/' + name, { recursive: true });
+          fs.writeFileSync('node_modules/' + name + '/package.json', '{');
+          try { console.log(name, require(name)); } catch ({ code }) { console.log(name, code); }
+        }`,
+      'good/index.js': 'module.exports = "good"',
+    }));
+
   it('tries the .node extension after .json', () =>
     expectLikeNode({
       'main.cjs': "for (const name of ['./a', './b']) console.log(require.resolve(name).slice(-6));",
